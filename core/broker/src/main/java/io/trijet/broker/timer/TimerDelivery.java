@@ -39,6 +39,7 @@ import org.slf4j.LoggerFactory;
 /// in order.
 public final class TimerDelivery implements Feature {
     private static final Tunable STEP_COUNT = new Tunable("TimerDelivery.STEP_COUNT", 32, 1);
+    private static final Tunable STEP_BYTES = new Tunable("TimerDelivery.STEP_BYTES", 1 << 20, 4096);
     private static final long SHORTEST_WAIT_MILLIS = 1;
     /// The maximum interval between checks for due messages. It bounds the delay after events that cause no
     /// wake-up, such as a jump of the wall clock.
@@ -171,18 +172,18 @@ public final class TimerDelivery implements Feature {
     }
 
     private void deliver() throws IOException, ColdReadException {
+        if (writer.isFull()) return;
         long now = timers.clock().wallMillis();
         boolean isResumed = !due.isEmpty();
-        if (!isResumed && !writer.isFull())
-            due.addAll(CachedReads.attempt(() -> timers.index().take(now, context.tuned(STEP_COUNT))));
+        if (!isResumed) due.addAll(CachedReads.attempt(() -> timers.index().take(now, context.tuned(STEP_COUNT))));
         if (!deliverDue()) {
-            // During a load, the roller's scan may have passed these timers.
+            // Since the last step, the roller's scan may have passed these timers.
             due.forEach(isResumed ? roller::giveBack : timers.index()::release);
             due.clear();
             waitLonger();
             return;
         }
-        var next = timers.index().nextDueMillis();
+        var next = nextDueMillis();
         if (next.isEmpty() || writer.isFull()) return;
         if (next.getAsLong() <= now) {
             isWorking = true;
@@ -193,9 +194,16 @@ public final class TimerDelivery implements Feature {
         }
     }
 
-    /// Delivers the due messages. Returns false if some must be retried later.
+    private OptionalLong nextDueMillis() {
+        return due.isEmpty()
+                ? timers.index().nextDueMillis()
+                : OptionalLong.of(due.element().dueMillis());
+    }
+
+    /// Delivers one step of the due messages. Returns false if one cannot be appended now.
     private boolean deliverDue() throws ColdReadException {
-        while (!due.isEmpty()) {
+        long stepEnd = log.end() + context.tuned(STEP_BYTES);
+        while (!due.isEmpty() && log.end() < stepEnd) {
             var waiting = writer.readFirst(due, due.size());
             if (waiting.isEmpty()) postpone(due.element());
             else if (!deliver(writer.delivered(waiting.get(), due.element()))) return false;
@@ -240,9 +248,7 @@ public final class TimerDelivery implements Feature {
             var _ = isCatalogCurrent.getAsBoolean();
         }
         long now = timers.clock().wallMillis();
-        var next = due.isEmpty()
-                ? timers.index().nextDueMillis()
-                : OptionalLong.of(due.element().dueMillis());
+        var next = nextDueMillis();
         boolean isLate = isLeading && next.isPresent() && next.getAsLong() > 0 && next.getAsLong() < now;
         set(BrokerMetric.DELAYED_PENDING, isLeading ? timers.index().pendingCount() : 0);
         set(

@@ -40,6 +40,7 @@ final class EndTransactionHandler implements Feature {
     static final Tunable MAX_WAITING = new Tunable("EndTransactionHandler.MAX_WAITING", 10_000, 1);
 
     private static final Tunable STEP = new Tunable("EndTransactionHandler.STEP", 50, 1);
+    private static final Tunable STEP_BYTES = new Tunable("EndTransactionHandler.STEP_BYTES", 1 << 20, 4096);
 
     private record Decision(Request.EndTransaction request, long halfPosition, Exchange exchange) {}
 
@@ -145,7 +146,8 @@ final class EndTransactionHandler implements Feature {
     /// keeps waiting.
     private void decideSome() {
         isBusy = false;
-        for (int i = 0; i < context.tuned(STEP) && isNextReady(); i++) {
+        long stepEnd = parts.log().end() + context.tuned(STEP_BYTES);
+        for (int i = 0; i < context.tuned(STEP) && parts.log().end() < stepEnd && isNextReady(); i++) {
             var decision = takeFirst();
             decision.exchange.guard(() -> decide(decision));
         }

@@ -85,6 +85,18 @@ final class ColdTimersTest {
     }
 
     @Test
+    void large_messages_that_are_due_together_are_delivered_in_several_steps() {
+        var large = ConsumerWorld.configured(ReplicationMode.SINGLE, 1, settings -> settings);
+        var node = large.leader();
+        var due = "TIMER_DELIVER_MS\u0001" + (node.machine.clock().wallMillis() + 5000) + "\u0002";
+        for (int i = 0; i < 32; i++) large.send("T", 0, "x".repeat(600_000), due);
+        large.world.runUntil(() -> node.count(BrokerMetric.DELAYED_DELIVERED) > 0, 10 * SECOND);
+        assertThat(node.count(BrokerMetric.DELAYED_DELIVERED)).isBetween(1L, 2L);
+        large.settle();
+        assertThat(node.count(BrokerMetric.DELAYED_DELIVERED)).isEqualTo(32);
+    }
+
+    @Test
     void a_cached_message_does_not_overtake_a_cold_one_with_the_same_due_time() {
         var due = "TIMER_DELIVER_MS\u0001" + (world.leader().machine.clock().wallMillis() + 10_000) + "\u0002";
         world.send("T", 0, "cold", due);

@@ -90,6 +90,20 @@ final class ColdTransactionsTest {
     }
 
     @Test
+    void large_messages_are_committed_in_several_steps() {
+        var large = new ArrayList<Frame>();
+        for (int i = 0; i < 10; i++)
+            large.add(world.send("orders", 0, "x".repeat(600_000), TransactionTest.half("l" + i)));
+        // The commits queue up behind a cold decision.
+        decide(halves.getFirst(), MessageSysFlag.TRANSACTION_ROLLBACK);
+        for (var half : large) decide(half, MessageSysFlag.TRANSACTION_COMMIT);
+        world.world.runUntil(() -> node.count(BrokerMetric.TRANSACTIONS_COMMITTED) > 0, SECOND);
+        assertThat(node.count(BrokerMetric.TRANSACTIONS_COMMITTED)).isBetween(1L, 2L);
+        world.settle();
+        assertThat(node.count(BrokerMetric.TRANSACTIONS_COMMITTED)).isEqualTo(10);
+    }
+
+    @Test
     void each_transaction_is_checked_once_although_a_round_takes_seconds() {
         cache.coldReadTakes(SECOND / 2);
         world.world.runUntil(() -> !TransactionTest.checks(producer).isEmpty(), 40 * SECOND);
