@@ -202,9 +202,10 @@ public final class TimerDelivery implements Feature {
 
     /// Delivers one step of the due messages. Returns false if one cannot be appended now.
     private boolean deliverDue() throws ColdReadException {
-        long stepEnd = log.end() + context.tuned(STEP_BYTES);
-        while (!due.isEmpty() && log.end() < stepEnd) {
+        long readBytes = 0;
+        while (!due.isEmpty() && readBytes < context.tuned(STEP_BYTES)) {
             var waiting = writer.readFirst(due, due.size());
+            readBytes += waiting.map(message -> message.storedBytes()).orElse(0);
             if (waiting.isEmpty()) postpone(due.element());
             else if (!deliver(writer.delivered(waiting.get(), due.element()))) return false;
             due.remove();

@@ -57,6 +57,8 @@ final class EndTransactionHandler implements Feature {
     private boolean isPosted;
     private boolean isBusy;
     private boolean isLoading;
+    /// The total size of the half messages read so far. A rollback appends little, but reads the whole message.
+    private long readBytes;
 
     EndTransactionHandler(ShardContext context, Transactions.Parts parts, TransactionLog decisions) {
         maxWaiting = context.tuned(MAX_WAITING);
@@ -146,8 +148,8 @@ final class EndTransactionHandler implements Feature {
     /// keeps waiting.
     private void decideSome() {
         isBusy = false;
-        long stepEnd = parts.log().end() + context.tuned(STEP_BYTES);
-        for (int i = 0; i < context.tuned(STEP) && parts.log().end() < stepEnd && isNextReady(); i++) {
+        long stepEnd = readBytes + context.tuned(STEP_BYTES);
+        for (int i = 0; i < context.tuned(STEP) && readBytes < stepEnd && isNextReady(); i++) {
             var decision = takeFirst();
             decision.exchange.guard(() -> decide(decision));
         }
@@ -195,6 +197,7 @@ final class EndTransactionHandler implements Feature {
             // A corrupt half message may be repaired; a later check then asks the producer again.
             case Found.Rejected(var answer) -> reject(decision.exchange, answer);
             case Found.Message(var bytes) -> {
+                readBytes += bytes.byteSize();
                 var half = MessageCodec.decode(bytes, 0);
                 var fault = HalfMessages.fault(decision.request, half);
                 if (fault == null) decide(decision, half);

@@ -97,6 +97,20 @@ final class ColdTimersTest {
     }
 
     @Test
+    void large_messages_of_a_deleted_topic_are_cancelled_in_several_steps() {
+        var large = ConsumerWorld.configured(ReplicationMode.SINGLE, 1, settings -> settings);
+        var node = large.leader();
+        var due = "TIMER_DELIVER_MS\u0001" + (node.machine.clock().wallMillis() + 5000) + "\u0002";
+        for (int i = 0; i < 10; i++) large.send("T", 0, "x".repeat(600_000), due);
+        var deleted = large.ask(node, large.connect(), RequestCode.DELETE_TOPIC_IN_BROKER, Fields.of("topic", "T"));
+        assertThat(deleted.code()).isZero();
+        large.world.runUntil(() -> node.count(BrokerMetric.DELAYED_DELIVERED) > 0, 10 * SECOND);
+        assertThat(node.count(BrokerMetric.DELAYED_DELIVERED)).isBetween(1L, 2L);
+        large.settle();
+        assertThat(node.count(BrokerMetric.DELAYED_DELIVERED)).isEqualTo(10);
+    }
+
+    @Test
     void a_cached_message_does_not_overtake_a_cold_one_with_the_same_due_time() {
         var due = "TIMER_DELIVER_MS\u0001" + (world.leader().machine.clock().wallMillis() + 10_000) + "\u0002";
         world.send("T", 0, "cold", due);

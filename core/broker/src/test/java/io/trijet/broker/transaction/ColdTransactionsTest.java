@@ -104,6 +104,19 @@ final class ColdTransactionsTest {
     }
 
     @Test
+    void large_messages_are_rolled_back_in_several_steps() {
+        var large = new ArrayList<Frame>();
+        for (int i = 0; i < 10; i++)
+            large.add(world.send("orders", 0, "x".repeat(600_000), TransactionTest.half("l" + i)));
+        decide(halves.getFirst(), MessageSysFlag.TRANSACTION_COMMIT);
+        for (var half : large) decide(half, MessageSysFlag.TRANSACTION_ROLLBACK);
+        world.world.runUntil(() -> node.count(BrokerMetric.TRANSACTIONS_ROLLED_BACK) > 0, SECOND);
+        assertThat(node.count(BrokerMetric.TRANSACTIONS_ROLLED_BACK)).isBetween(1L, 2L);
+        world.settle();
+        assertThat(node.count(BrokerMetric.TRANSACTIONS_ROLLED_BACK)).isEqualTo(10);
+    }
+
+    @Test
     void each_transaction_is_checked_once_although_a_round_takes_seconds() {
         cache.coldReadTakes(SECOND / 2);
         world.world.runUntil(() -> !TransactionTest.checks(producer).isEmpty(), 40 * SECOND);
