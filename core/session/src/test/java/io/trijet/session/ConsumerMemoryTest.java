@@ -136,6 +136,34 @@ final class ConsumerMemoryTest {
                 .containsKey("further");
     }
 
+    /// One of the nodes is the leader, whose own requests never time out.
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void renewals_do_not_pile_up_while_commits_stall(int node) {
+        var budget = cluster.node(node).broker().parts().environment().memory();
+        var worker = new TestClient(cluster, node, "worker").withStream();
+        send(640);
+        for (int i = 0; i < 20; i++)
+            assertThat(worker.receive(TestClient.receiving(TOPIC).setBatchSize(32)))
+                    .hasSize(32);
+        var leader =
+                cluster.node(node).broker().parts().routes().leaders().of(0).orElseThrow();
+        long stallNanos = Duration.ofHours(1).toNanos();
+        for (int i = 0; i < 3; i++) {
+            var machine = cluster.node(i).machine();
+            if (!machine.id().equals(leader)) machine.disk().fsyncTakes(stallNanos, stallNanos);
+        }
+
+        var usedBytes = new ArrayList<Long>();
+        for (int i = 0; i < 8; i++) {
+            cluster.pass(Duration.ofSeconds(20));
+            worker.heartbeat();
+            usedBytes.add(budget.usedBytes(MemoryShare.REQUESTS));
+        }
+
+        assertThat(usedBytes.getLast()).as("%s", usedBytes).isLessThan(usedBytes.get(2) + 640 * 100);
+    }
+
     @Test
     void a_client_without_a_stream_keeps_its_registration_if_a_subscription_has_no_room() {
         var growing = new TestClient(cluster, 1, "growing");

@@ -49,11 +49,15 @@ final class InvisibleTimeChanges {
         submitWaiting();
     }
 
+    /// Submits the changes that fit, and fails the late ones even if none fits: the requests in flight do not end while
+    /// this node leads a shard that cannot commit.
     private void submitWaiting() {
-        while (inFlightCount < lane.tuned(MAX_IN_FLIGHT) && !waiting.isEmpty()) {
+        while (!waiting.isEmpty()) {
+            boolean isLate = lane.nanos() - waiting.element().deadlineNanos > 0;
+            if (!isLate && inFlightCount >= lane.tuned(MAX_IN_FLIGHT)) return;
             var change = waiting.remove();
             memory.release(CHANGE_BYTES);
-            if (lane.nanos() - change.deadlineNanos > 0) change.then.accept(LATE);
+            if (isLate) change.then.accept(LATE);
             else send(change);
         }
     }
