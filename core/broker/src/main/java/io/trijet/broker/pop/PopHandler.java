@@ -17,6 +17,7 @@ import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.Leadership;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
+import io.trijet.shard.append.AppendOutcome;
 import io.trijet.shard.feature.Feature;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
@@ -212,7 +213,7 @@ public final class PopHandler implements Feature {
         parts.traffic().statistics().redelivered(request.group(), batch.redeliveredCount());
         context.meter().add(BrokerMetric.MESSAGES_OUT, batch.count());
         context.meter().add(BrokerMetric.MESSAGE_BYTES_OUT, batch.bytes());
-        var answer = whenStored(pop.exchange(), () -> pop.exchange().answer(batch.result(source.left(request))));
+        var answer = whenStored(pop, () -> pop.exchange().answer(batch.result(source.left(request))));
         AppendListener waiter = outcome -> {
             memory.release(batch.bytes());
             answer.reported(outcome);
@@ -250,7 +251,7 @@ public final class PopHandler implements Feature {
             machine.propose(
                     new StateChange.OffsetsCommitted(starts.subList(from, from + maxStarts)), AppendListener.NOBODY);
         var last = new StateChange.OffsetsCommitted(starts.subList(from, starts.size()));
-        propose(pop, last, whenStored(pop.exchange(), () -> serve(pop)));
+        propose(pop, last, whenStored(pop, () -> serve(pop)));
     }
 
     /// Proposes a state change for the pop. If this node is not the leader, rejects the pop and returns false.
@@ -268,6 +269,8 @@ public final class PopHandler implements Feature {
         var topic = parts.topics().find(request.topic());
         var fault = PopRules.rejection(request, groups.find(group), topic);
         if (fault != null) return Response.reject(fault.code(), fault.why());
+        // Messages that were popped now would use up an attempt without reaching the consumer.
+        if (parts.leadership().lacksReplica() && offsets.mayStartLater(request)) return uncommittedStart(request);
         return access.revoked(pop.access(), pop.exchange().request()).orElse(null);
     }
 
@@ -296,8 +299,21 @@ public final class PopHandler implements Feature {
         return count;
     }
 
-    private static AppendListener whenStored(Exchange exchange, Runnable then) {
-        return outcome -> exchange.endStored(outcome, "leadership was lost while messages were being popped", then);
+    /// Returns a listener that runs `then` even if only this node has stored the record, because losing a delivery
+    /// only repeats it. Losing a start offset can skip messages, so the pop fails while that is possible.
+    private AppendListener whenStored(PendingPop pop, Runnable then) {
+        var exchange = pop.exchange();
+        return outcome -> exchange.endStored(outcome, "leadership was lost while messages were being popped", () -> {
+            if (outcome == AppendOutcome.SAFE || !offsets.mayStartLater(pop.request())) then.run();
+            else exchange.answer(uncommittedStart(pop.request()));
+        });
+    }
+
+    private static Response uncommittedStart(Request.Pop pop) {
+        return Response.reject(
+                ResponseCode.SERVICE_NOT_AVAILABLE,
+                "the start offset of group " + pop.group() + " in topic " + pop.topic()
+                        + " is not fsynced or replicated yet; try again");
     }
 
     private void rejectAsFollower(Exchange exchange) {
@@ -365,7 +381,7 @@ public final class PopHandler implements Feature {
             pop.exchange().answer(StateProposals.OVERLOADED);
         } else {
             machine.flushOffsets();
-            parts.appender().whenSafe(memory.holdUntilReported(pop, whenStored(pop.exchange(), answer)));
+            parts.appender().whenSafe(memory.holdUntilReported(pop, whenStored(pop, answer)));
         }
     }
 

@@ -40,9 +40,18 @@ final class PopOffsets {
     /// Returns true if the group's start offset in one of the pop's queues is not committed yet, so that the next
     /// leader might lack it.
     boolean isStarting(Request.Pop pop) {
+        return starting(pop).findAny().isPresent();
+    }
+
+    /// Returns true if the next leader might lack one of the group's start offsets, and then choose a later one.
+    boolean mayStartLater(Request.Pop pop) {
+        return starting(pop).anyMatch(queue -> maySkip(pop, queue));
+    }
+
+    private Stream<QueueKey> starting(Request.Pop pop) {
         var safe = machine.safeState();
         return queuesOf(pop)
-                .anyMatch(queue -> safe.offset(pop.group(), queue).isEmpty()
+                .filter(queue -> safe.offset(pop.group(), queue).isEmpty()
                         && next(pop.group(), queue).isPresent());
     }
 

@@ -5,6 +5,7 @@ import static io.trijet.broker.ConsumerWorld.MILLI;
 import static io.trijet.broker.ConsumerWorld.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.broker.ClientLine;
 import io.trijet.broker.ConsumerWorld;
 import io.trijet.cluster.config.Limit;
 import io.trijet.protocol.Fields;
@@ -61,6 +62,20 @@ final class FailedSendBacksTest {
 
         assertThat(sendBack(world, world.node(1), JAVA, offset)).contains(ResponseCode.SERVICE_NOT_AVAILABLE);
         assertThat(sendBack(world, world.node(1), GO, offset)).isEmpty();
+    }
+
+    @Test
+    void a_go_consumer_keeps_a_message_whose_retry_no_slave_confirms() {
+        var world = ConsumerWorld.of(ReplicationMode.SYNC, 2);
+        long offset = receiveOne(world);
+        world.network.isolate(world.node(1).machine.id());
+        var go = postSendBack(world, world.node(0), GO, offset);
+        var java = postSendBack(world, world.node(0), JAVA, offset);
+        world.world.runFor(20 * SECOND);
+
+        assertThat(java.answer(1).orElseThrow().remark()).contains("not fsynced or replicated in time");
+        assertThat(go.answer(1)).isEmpty();
+        assertThat(sendBack(world, world.node(0), GO, offset)).isEmpty();
     }
 
     @Test
@@ -199,13 +214,18 @@ final class FailedSendBacksTest {
     /// Returns the response's code, or empty if there is no response.
     private static Optional<Integer> sendBack(
             ConsumerWorld world, ConsumerWorld.Node node, Client client, long offset) {
+        var line = postSendBack(world, node, client, offset);
+        world.world.runUntil(() -> line.answer(1).isPresent(), 100 * MILLI);
+        return line.answer(1).map(Frame::code);
+    }
+
+    private static ClientLine postSendBack(ConsumerWorld world, ConsumerWorld.Node node, Client client, long offset) {
         var line = world.connect();
         var fields = Fields.of("offset", Long.toString(offset), "group", "g", "delayLevel", "0");
         int code = RequestCode.CONSUMER_SEND_MSG_BACK;
         var frame = new Frame(
                 HeaderEncoding.JSON, code, client.language, client.version, 1, 0, null, fields, Response.NO_BODY);
         node.lane().post(() -> node.broker().handle(frame, line));
-        world.world.runUntil(() -> line.answer(1).isPresent(), 100 * MILLI);
-        return line.answer(1).map(Frame::code);
+        return line;
     }
 }
