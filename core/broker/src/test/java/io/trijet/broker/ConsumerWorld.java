@@ -366,7 +366,13 @@ public final class ConsumerWorld {
 
     /// A batch is one record.
     public Frame sendBatch(String topic, int queueId, String... bodies) {
-        var parts = java.util.Arrays.stream(bodies).map(ConsumerWorld::part).toList();
+        return sendBatch(topic, queueId, List.of(bodies), _ -> "");
+    }
+
+    /// Sends a batch whose messages have the properties that the function returns for their bodies.
+    public Frame sendBatch(String topic, int queueId, List<String> bodies, UnaryOperator<String> properties) {
+        var parts =
+                bodies.stream().map(body -> part(body, properties.apply(body))).toList();
         var whole = new java.io.ByteArrayOutputStream();
         parts.forEach(whole::writeBytes);
         var fields = sendFields(topic, queueId, "", true);
@@ -380,9 +386,10 @@ public final class ConsumerWorld {
         return answer;
     }
 
-    private static byte[] part(String body) {
+    private static byte[] part(String body, String properties) {
         var bytes = body.getBytes(StandardCharsets.UTF_8);
-        int size = 22 + bytes.length;
+        var encoded = properties.getBytes(StandardCharsets.UTF_8);
+        int size = 22 + bytes.length + encoded.length;
         return java.nio.ByteBuffer.allocate(size)
                 .putInt(size)
                 .putInt(0)
@@ -390,7 +397,8 @@ public final class ConsumerWorld {
                 .putInt(0)
                 .putInt(bytes.length)
                 .put(bytes)
-                .putShort((short) 0)
+                .putShort((short) encoded.length)
+                .put(encoded)
                 .array();
     }
 

@@ -101,12 +101,14 @@ final class LongPolls {
     private void serveWoken() {
         int left = maxAtOnce;
         long endBytes = answers.workBytes() + stepBytes;
+        long begunNanos = clock.nanos();
         while (left > 0 && answers.workBytes() < endBytes && !woken.isEmpty()) {
             var next = woken.firstEntry();
             var waiters = waiting.takeAt(next.getKey(), next.getValue(), 1);
             if (waiters.isEmpty()) woken.pollFirstEntry();
             left -= waiters.size();
             for (var waiter : waiters) whenWoken.accept(waiter.pull());
+            if (clock.nanos() - begunNanos > PullAnswers.STEP_NANOS) break;
         }
         // Queues take turns: one with many consumers may be woken again before all of them are served.
         var unfinished = woken.firstEntry();

@@ -32,6 +32,9 @@ final class PullAnswers {
     private static final Tunable LOOK_CEILING = new Tunable("PullAnswers.LOOK_CEILING", 2048, 1);
     /// The cost of examining an index entry, as an equivalent number of bytes read.
     private static final int ENTRY_WORK_BYTES = 64;
+    /// The time after which a pull picks no more messages from within batches, and woken pulls yield. The bytes
+    /// returned do not bound that work, because each stretch verifies its whole record.
+    static final long STEP_NANOS = 5_000_000;
 
     /// The outcome of trying to read messages for a pull.
     sealed interface Found {
@@ -124,7 +127,10 @@ final class PullAnswers {
         var stretches = scan.stretches();
         try {
             CachedReads.attemptStep(() -> {
-                for (var each : stretches) views.add(log.read(each.record(), each.position(), each.length()));
+                for (var each : stretches) {
+                    if (!views.isEmpty() && each.startsInsideBatch() && clock.nanos() - begunNanos > STEP_NANOS) break;
+                    views.add(log.read(each.record(), each.position(), each.length()));
+                }
             });
         } catch (ColdReadException cold) {
             if (views.isEmpty()) return new Found.Cold(ColdBatch.ofMessages(cold, scan.chosen(), log, tuning));

@@ -3,6 +3,7 @@ package io.trijet.broker.pull;
 
 import io.trijet.protocol.body.Subscription;
 import io.trijet.storage.index.QueueEntry;
+import io.trijet.storage.record.RecordLayout;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -21,6 +22,10 @@ final class PullScan {
         private static Stretch of(QueueEntry first, QueueEntry last, int messages) {
             int length = Math.toIntExact(last.position() + last.size() - first.position());
             return new Stretch(first.record(), first.position(), length, messages);
+        }
+
+        boolean startsInsideBatch() {
+            return position - record > RecordLayout.HEADER_BYTES;
         }
     }
 

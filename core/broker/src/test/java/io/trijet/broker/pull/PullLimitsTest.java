@@ -20,6 +20,7 @@ import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.Subscription;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.ReplicationMode;
+import java.util.ArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -197,6 +198,44 @@ final class PullLimitsTest {
         world.settle();
         for (int pull : pulls)
             assertThat(bodies(consumer.answer(pull).orElseThrow())).hasSize(1);
+    }
+
+    /// Each pull returns a few kilobytes, but verifies the whole batch.
+    @Test
+    void a_large_batch_wakes_few_pulls_in_one_step() {
+        var pulls = IntStream.range(0, 20)
+                .map(_ -> world.post(leader, consumer, RequestCode.PULL_MESSAGE, pull("g", "T", 0, 0)))
+                .toArray();
+        world.settle();
+        leader.machine.disk().readTakes(MILLI / 500);
+        world.sendBatch(
+                "T", 0, IntStream.range(0, 1000).mapToObj(_ -> "x".repeat(500)).toArray(String[]::new));
+        world.world.runUntil(() -> consumer.answer(pulls[0]).isPresent(), SECOND);
+        assertThat(consumer.answer(pulls[19])).isEmpty();
+        world.settle();
+        for (int pull : pulls)
+            assertThat(bodies(consumer.answer(pull).orElseThrow())).hasSize(32);
+    }
+
+    @Test
+    void a_filter_picks_from_a_large_batch_in_short_pulls_and_skips_nothing() {
+        var sent = IntStream.range(0, 64)
+                .mapToObj(i -> (i % 2 == 0 ? "a" : "b") + i + "x".repeat(7000))
+                .toList();
+        world.sendBatch("T", 0, sent, body -> "TAGS\u0001" + body.charAt(0) + "\u0002");
+        world.settle();
+        assertThat(bodies(pullAll(0, "a"))).hasSize(32);
+
+        leader.machine.disk().readTakes(MILLI / 500);
+        var received = new ArrayList<String>();
+        for (long offset = 0; offset < sent.size(); ) {
+            var answer = pullAll(offset, "a");
+            assertThat(bodies(answer)).hasSizeBetween(1, 8);
+            received.addAll(bodies(answer));
+            offset = number(answer, "nextBeginOffset");
+        }
+        assertThat(received)
+                .isEqualTo(sent.stream().filter(body -> body.startsWith("a")).toList());
     }
 
     @Test
