@@ -22,7 +22,7 @@ record OffsetMove(
             return confirmBegin(queues, committed)
                     .thenCompose(_ -> confirm(queues))
                     .thenCompose(_ -> queues.commit(group, target, nextOffset))
-                    .thenCompose(_ -> queues.committed(group, target))
+                    .thenCompose(_ -> queues.durablyCommitted(group, target))
                     .thenAccept(safe -> {
                         if (safe < nextOffset)
                             throw new SiteException(

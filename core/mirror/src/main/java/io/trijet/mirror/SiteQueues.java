@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
+import io.trijet.protocol.ConsumerRequest.QueryConsumerOffset;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.PullSysFlag;
 import io.trijet.protocol.Request;
@@ -178,27 +179,34 @@ record SiteQueues(SiteCalls calls, String reader, SharedPages pages, MirrorTimer
 
     /// Returns the group's committed offset, or -1 if it has none.
     CompletableFuture<Long> committed(String group, MessageQueue queue) {
-        return queryCommitted(group, queue, response -> SiteCalls.number(response, "offset"));
+        return queryCommitted(group, queue, false, response -> SiteCalls.number(response, "offset"));
+    }
+
+    /// Like `committed`, but fails if Trijet could still lose the offset in a failover.
+    CompletableFuture<Long> durablyCommitted(String group, MessageQueue queue) {
+        return queryCommitted(group, queue, true, response -> SiteCalls.number(response, "offset"));
     }
 
     /// Returns the group's committed offset, or -1 if it may have none. RocketMQ 4 can report 0 for a group that
     /// has never committed, so its 0 becomes -1. The caller then commits explicitly; otherwise the group could
-    /// later start at the end of the queue.
+    /// later start at the end of the queue. Fails as `durablyCommitted` does.
     CompletableFuture<Long> surelyCommitted(String group, MessageQueue queue) {
-        return queryCommitted(group, queue, response -> {
+        return queryCommitted(group, queue, true, response -> {
             long offset = SiteCalls.number(response, "offset");
             return offset == 0 && response.version() < FIRST_EXACT_OFFSET_VERSION ? -1 : offset;
         });
     }
 
-    private CompletableFuture<Long> queryCommitted(String group, MessageQueue queue, SiteCalls.Reading<Long> reading) {
+    private CompletableFuture<Long> queryCommitted(
+            String group, MessageQueue queue, boolean mustBeDurable, SiteCalls.Reading<Long> reading) {
         var fields = queueFields(queue).add("consumerGroup", group).add("setZeroIfNotFound", false);
+        if (mustBeDurable) fields.add(QueryConsumerOffset.DURABLE_ONLY, true);
         var asked = calls.leader(queue.brokerName(), RequestCode.QUERY_CONSUMER_OFFSET, fields, reading);
         return Steps.orIf(asked, SiteException.Kind.NOT_FOUND, -1L);
     }
 
     /// Commits the group's offset. The response may arrive before the offset is durable; read it back with
-    /// `committed` to confirm.
+    /// `durablyCommitted` to confirm.
     CompletableFuture<Long> commit(String group, MessageQueue queue, long offset) {
         return calls.leader(
                 queue.brokerName(),

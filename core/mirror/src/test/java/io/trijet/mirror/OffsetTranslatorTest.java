@@ -2,6 +2,7 @@
 package io.trijet.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.environment.Tuning;
 import io.trijet.protocol.ResponseCode;
@@ -74,6 +75,21 @@ final class OffsetTranslatorTest {
         new LeftBehind(parts).ofGroup("billing", Set.of("orders"), progress).join();
 
         assertThat(notes).anyMatch(note -> note.contains("2 retry messages of group billing"));
+    }
+
+    @Test
+    void rounds_fail_until_the_offset_is_durable() {
+        destination.storeCopy(source.store());
+        source.committed = 1;
+        destination.maxDurableOffset = 0;
+        var topic = newTopic();
+        for (int round = 0; round < 2; round++)
+            assertThatThrownBy(() -> translate(topic)).hasCauseInstanceOf(SiteException.class);
+
+        destination.maxDurableOffset = 1;
+        translate(topic);
+
+        assertThat(destination.committed).isOne();
     }
 
     @Test

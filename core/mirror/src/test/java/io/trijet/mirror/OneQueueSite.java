@@ -45,6 +45,7 @@ final class OneQueueSite {
     long minOffset;
     long committed;
     boolean rejectsCommits;
+    long maxDurableOffset = Long.MAX_VALUE;
     boolean hasTopic = true;
     int topicUpdateCount;
     int groupsQueryCode = ResponseCode.NO_PERMISSION;
@@ -106,8 +107,12 @@ final class OneQueueSite {
             }
             case RequestCode.GET_MIN_OFFSET, RequestCode.SEARCH_OFFSET_BY_TIMESTAMP -> success("offset", minOffset);
             case RequestCode.GET_MAX_OFFSET -> success("offset", messages.size());
-            case RequestCode.QUERY_CONSUMER_OFFSET ->
-                committed < 0 && minOffset > 0 ? notFound() : success("offset", Math.max(0, committed));
+            case RequestCode.QUERY_CONSUMER_OFFSET -> {
+                if (committed > maxDurableOffset
+                        && Boolean.parseBoolean(call.fields().get("trijetDurableOnly")))
+                    yield frame(ResponseCode.SERVICE_NOT_AVAILABLE, Fields.NONE, Response.NO_BODY);
+                yield committed < 0 && minOffset > 0 ? notFound() : success("offset", Math.max(0, committed));
+            }
             case RequestCode.UPDATE_CONSUMER_OFFSET -> {
                 if (rejectsCommits) yield frame(ResponseCode.SYSTEM_ERROR, Fields.NONE, Response.NO_BODY);
                 committed = number(call, "commitOffset");

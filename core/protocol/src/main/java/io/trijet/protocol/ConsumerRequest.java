@@ -123,7 +123,11 @@ public sealed interface ConsumerRequest extends Request {
     }
 
     record QueryConsumerOffset(String group, String topic, int queueId, boolean zeroIfNotFound)
-            implements ConsumerRequest {}
+            implements ConsumerRequest {
+        /// The name of a Trijet-specific header field. If it is `true`, the query fails instead of returning an
+        /// offset that a failover could revert.
+        public static final String DURABLE_ONLY = "trijetDurableOnly";
+    }
 
     record UpdateConsumerOffset(String group, String topic, int queueId, long queueOffset) implements ConsumerRequest {}
 

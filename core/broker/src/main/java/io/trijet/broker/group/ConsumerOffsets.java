@@ -6,6 +6,7 @@ import io.trijet.dispatch.route.RequestRouter;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryShare;
 import io.trijet.environment.Tunable;
+import io.trijet.protocol.ConsumerRequest.QueryConsumerOffset;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.Replication;
@@ -111,7 +112,7 @@ public final class ConsumerOffsets {
 
     /// Reads consumer offsets in such a way that a failover cannot revert the result. First confirms this node's
     /// leadership, then calls `read`, and calls `report` once the offsets' log records are committed. If the commit
-    /// times out or lacks replicas, reports the result anyway.
+    /// times out or lacks replicas, reports the result anyway, unless the request needs durable offsets.
     public <T> void readCommitted(Exchange exchange, Supplier<T> read, Consumer<T> report) {
         replication.confirmLead(() -> exchange.guard(() -> whenSafe(exchange, read, report)), whenDeposed(exchange));
     }
@@ -134,8 +135,15 @@ public final class ConsumerOffsets {
         }
         machine.flushOffsets();
         var found = read.get();
-        appender.whenSafe(outcome -> exchange.endStored(
-                outcome, "leadership was lost before the progress was safe", () -> report.accept(found)));
+        appender.whenSafe(outcome -> {
+            var whenLost = "leadership was lost before the progress was safe";
+            if (needsDurable(exchange)) exchange.endCommitted(outcome, whenLost, () -> report.accept(found));
+            else exchange.endStored(outcome, whenLost, () -> report.accept(found));
+        });
+    }
+
+    static boolean needsDurable(Exchange exchange) {
+        return Boolean.parseBoolean(exchange.request().fields().get(QueryConsumerOffset.DURABLE_ONLY));
     }
 
     /// Returns true if the shard has no leader and this follower serves offsets on a best-effort basis.

@@ -95,6 +95,7 @@ public final class OffsetHandler implements Feature {
         Supplier<OptionalLong> read = () -> offsets.committed(request.group(), queue);
         Consumer<OptionalLong> report = committed -> report(committed, request, queue, exchange);
         if (replication.leadership() instanceof Leadership.Leading) offsets.readCommitted(exchange, read, report);
+        else if (ConsumerOffsets.needsDurable(exchange)) exchange.answer(parts.leadership.notLeader());
         else report.accept(read.get());
     }
 

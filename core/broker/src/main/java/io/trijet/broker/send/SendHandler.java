@@ -99,10 +99,11 @@ public final class SendHandler implements Feature {
 
         /// Returns true if a consumer commits past the original message unless it gets an error. It repeats
         /// that commit at the next leader, so the retry must be committed first. The Java client falls back
-        /// to a plain send, and ignores its status.
+        /// to a plain send, and ignores its status. A version 5 session likewise repeats its acknowledgement.
         boolean mustBeCommitted() {
+            var submission = exchange.request().submission();
             return Names.isRetryTopic(send.topic())
-                    && exchange.request().submission() == null
+                    && (submission == null || submission.principal().isPresent())
                     && !RedriveGuard.isRedrive(send);
         }
     }
@@ -323,8 +324,8 @@ public final class SendHandler implements Feature {
     }
 
     /// Returns a listener that acknowledges a send-back, even if flushing or replicating the copy times
-    /// out. This is enough for a popped message, whose acknowledgement follows in the same log: if the copy
-    /// is lost, so is that.
+    /// out. This is enough for the leader's own send-back, whose acknowledgement follows in the same log: if the
+    /// copy is lost, so is that.
     private static AppendListener sentBackAnswer(Exchange exchange) {
         return outcome -> exchange.endStored(
                 outcome,

@@ -171,7 +171,7 @@ public final class RecallHandler implements Feature {
 
     /// Appends a recall record for each copy, and responds once the last is committed, which implies that all are.
     private void recall(List<Copy> copies, RecallHandle handle, Exchange exchange) {
-        AppendListener waiter = outcome -> exchange.endStored(
+        AppendListener waiter = outcome -> exchange.endCommitted(
                 outcome, "leadership was lost while a message was being recalled", () -> answer(handle, exchange));
         for (int i = 0; i < copies.size(); i++) {
             var copy = copies.get(i);

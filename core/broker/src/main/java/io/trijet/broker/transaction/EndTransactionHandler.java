@@ -165,7 +165,8 @@ final class EndTransactionHandler implements Feature {
         var transaction = pending.undecided(decision.halfPosition);
         if (transaction == null) {
             context.meter().add(BrokerMetric.TRANSACTION_DECISIONS_IGNORED, 1);
-            decision.exchange.answer(Response.ok());
+            if (pending.isBeingDecided(decision.halfPosition)) decision.exchange.rejectUncommitted();
+            else decision.exchange.answer(Response.ok());
             return;
         }
         try {
@@ -222,7 +223,7 @@ final class EndTransactionHandler implements Feature {
     private void stored(Exchange exchange, AppendOutcome outcome) {
         if (outcome == AppendOutcome.UNKNOWN && context.config().electsLeaders()) exchange.reroute();
         else
-            exchange.endStored(
+            exchange.endCommitted(
                     outcome,
                     "leadership was lost while a transaction was being decided",
                     () -> exchange.answer(Response.ok()));

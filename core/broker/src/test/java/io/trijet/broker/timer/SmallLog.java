@@ -70,7 +70,7 @@ public final class SmallLog {
                 .isZero();
     }
 
-    static String delay(long millis) {
+    public static String delay(long millis) {
         return "TIMER_DELAY_MS\u0001" + millis + "\u0002";
     }
 }

@@ -5,6 +5,7 @@ import io.trijet.environment.Connection;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.Result;
 import io.trijet.shard.append.AppendOutcome;
 import io.trijet.storage.Log.LogView;
@@ -148,6 +149,17 @@ public final class Exchange {
             case SAFE, NO_REPLICA, REPLICA_TIMEOUT, FLUSH_TIMEOUT -> guard(answer);
             case UNKNOWN -> abandon(whenLost);
         }
+    }
+
+    /// Completes a request whose success the next leader must not undo. Like `endStored`, but responds with an
+    /// error unless the write is committed.
+    public void endCommitted(AppendOutcome outcome, String whenLost, Runnable answer) {
+        endStored(outcome, whenLost, outcome == AppendOutcome.SAFE ? answer : this::rejectUncommitted);
+    }
+
+    /// Sends the error for a write that this node has stored, and that may or may not be committed later.
+    public void rejectUncommitted() {
+        reject(ResponseCode.SERVICE_NOT_AVAILABLE, "stored on this node, but not yet fsynced or replicated; try again");
     }
 
     /// Frees the request's frame before a long wait: see `ArrivedRequest.reducedTo`.

@@ -203,6 +203,11 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
         decidedAbove.add(halfPosition);
     }
 
+    /// Returns true if the leader has appended a decision that is not yet committed and indexed.
+    public boolean isBeingDecided(long halfPosition) {
+        return decidedAbove.contains(halfPosition);
+    }
+
     /// Records that the leader has just sent a check, and schedules the next one after the check interval.
     public void checkSent(PendingTransaction transaction) {
         put(transaction.due(nextDueNanos()));
