@@ -58,7 +58,7 @@ final class UncommittedResponsesTest {
     @ParameterizedTest
     @EnumSource
     void a_confirmed_commit_needs_no_transaction_check(Slave slave) {
-        var commit = sendHalf();
+        var commit = sendHalf(world);
         leave(slave);
         boolean isConfirmed = isConfirmed(RequestCode.END_TRANSACTION, commit);
         failOver();
@@ -104,7 +104,7 @@ final class UncommittedResponsesTest {
     @Test
     void repeated_requests_succeed_once_the_slave_is_back() {
         var recall = sendDelayed();
-        var commit = sendHalf();
+        var commit = sendHalf(world);
         leave(Slave.LONG_CUT_OFF);
         var query = commitOffset();
         assertThat(isConfirmed(RequestCode.RECALL_MESSAGE, recall)).isFalse();
@@ -117,6 +117,23 @@ final class UncommittedResponsesTest {
         assertThat(isConfirmed(RequestCode.QUERY_CONSUMER_OFFSET, query)).isTrue();
         world.world.runFor(60 * SECOND);
         assertThat(SmallLog.oldest(world, "T")).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"RAFT", "SYNC"})
+    void a_repeated_commit_waits_for_the_first(ReplicationMode mode) {
+        var healthy = ConsumerWorld.of(mode, 3);
+        healthy.createTopic("T", 1);
+        var commit = sendHalf(healthy);
+        healthy.settle();
+        var leader = healthy.leader();
+        healthy.post(leader, healthy.connect(), RequestCode.END_TRANSACTION, commit);
+
+        var repeated = healthy.ask(leader, healthy.connect(), RequestCode.END_TRANSACTION, commit);
+
+        assertThat(repeated.code()).isEqualTo(ResponseCode.SUCCESS);
+        healthy.settle();
+        assertThat(SmallLog.oldest(healthy, "T")).hasSize(1);
     }
 
     @Test
@@ -138,7 +155,7 @@ final class UncommittedResponsesTest {
     }
 
     /// Sends a half message, and returns the fields of its commit.
-    private Fields sendHalf() {
+    private static Fields sendHalf(ConsumerWorld world) {
         var properties = MessageProperties.of(Map.of("TRAN_MSG", "true", "PGROUP", "p"));
         var sent = world.send("T", 0, "half", properties.encodedText());
         return Fields.builder()

@@ -165,7 +165,7 @@ final class EndTransactionHandler implements Feature {
         var transaction = pending.undecided(decision.halfPosition);
         if (transaction == null) {
             context.meter().add(BrokerMetric.TRANSACTION_DECISIONS_IGNORED, 1);
-            if (pending.isBeingDecided(decision.halfPosition)) decision.exchange.rejectUncommitted();
+            if (pending.isBeingDecided(decision.halfPosition)) awaitFirstDecision(decision.exchange);
             else decision.exchange.answer(Response.ok());
             return;
         }
@@ -176,6 +176,13 @@ final class EndTransactionHandler implements Feature {
         } catch (ColdReadException cold) {
             awaitLoad(decision, cold);
         }
+    }
+
+    /// Responds to a repeated decision once the first one is committed. A one-way request gets no response, so it
+    /// takes no append capacity.
+    private void awaitFirstDecision(Exchange exchange) {
+        if (exchange.request().isOneWay() || !parts.writer().tryWhenSafe(outcome -> stored(exchange, outcome)))
+            exchange.rejectUncommitted();
     }
 
     /// Loads the half messages of this decision and of the next ones. All of them wait, so that none overtakes

@@ -52,6 +52,13 @@ public final class MessageWriter {
         return appender.untilServed(waiter);
     }
 
+    /// Notifies `waiter` as `Appender.whenSafe` does. Returns false instead if too many appends are pending.
+    public boolean tryWhenSafe(AppendListener waiter) {
+        if (!room.pending().hasRoom(0)) return false;
+        appender.whenSafe(waiter);
+        return true;
+    }
+
     /// The locations of written messages: the first of their consecutive queue offsets, and each one's physical
     /// offset.
     public static final class Stored implements Log.Payload {
