@@ -44,8 +44,9 @@ final class PopOffsets {
     }
 
     /// Returns true if the next leader might lack one of the group's start offsets, and then choose a later one.
+    /// That includes a queue whose messages have all expired, because it may have new ones by then.
     boolean mayStartLater(Request.Pop pop) {
-        return starting(pop).anyMatch(queue -> maySkip(pop, queue));
+        return starting(pop).anyMatch(queue -> mayStartAtEnd(pop, queue));
     }
 
     private Stream<QueueKey> starting(Request.Pop pop) {
@@ -104,10 +105,11 @@ final class PopOffsets {
     }
 
     private boolean maySkip(Request.Pop pop, QueueKey queue) {
-        return pop.fromEnd()
-                && !queues.isWhole(queue)
-                && queues.minOffset(queue) < queues.maxOffset(queue)
-                && !queue.topic().equals(Names.retryTopic(pop.group()));
+        return mayStartAtEnd(pop, queue) && queues.minOffset(queue) < queues.maxOffset(queue);
+    }
+
+    private boolean mayStartAtEnd(Request.Pop pop, QueueKey queue) {
+        return pop.fromEnd() && !queues.isWhole(queue) && !queue.topic().equals(Names.retryTopic(pop.group()));
     }
 
     private List<QueueKey> unstarted(Request.Pop pop) {

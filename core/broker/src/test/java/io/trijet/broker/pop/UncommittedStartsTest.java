@@ -40,11 +40,26 @@ final class UncommittedStartsTest {
     @ParameterizedTest
     @EnumSource
     void a_group_receives_what_is_sent_after_its_first_empty_response(Slave slave) {
+        receivesAfterFailover(slave, TRIMMED);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_group_that_starts_in_an_expired_queue_receives_its_next_message(Slave slave) {
+        world.createTopic("idle", 1);
+        world.send("idle", 0, "expires");
+        SmallLog.fill(world, 6);
+        assertThat(SmallLog.oldest(world, "idle")).isEmpty();
+
+        receivesAfterFailover(slave, "idle");
+    }
+
+    private void receivesAfterFailover(Slave slave, String topic) {
         if (slave != Slave.CONNECTED)
             world.network.isolate(world.node(1).machine.id());
         if (slave == Slave.LONG_CUT_OFF) world.world.runFor(10 * SECOND);
-        boolean hasStarted = pop(TRIMMED).code() == ResponseCode.POLLING_TIMEOUT
-                || pop(TRIMMED).code() == ResponseCode.POLLING_TIMEOUT;
+        boolean hasStarted =
+                pop(topic).code() == ResponseCode.POLLING_TIMEOUT || pop(topic).code() == ResponseCode.POLLING_TIMEOUT;
         world.node(0).kill();
         world.node(1).broker().promote(ConsumerWorld.SHARD, false, _ -> {});
         world.world.runFor(10 * SECOND);
@@ -52,12 +67,12 @@ final class UncommittedStartsTest {
         world.node(0).start();
         world.world.runFor(30 * SECOND);
         assertThat(world.node(1).leads()).isTrue();
-        if (!hasStarted) assertThat(pop(TRIMMED).code()).isEqualTo(ResponseCode.POLLING_TIMEOUT);
+        if (!hasStarted) assertThat(pop(topic).code()).isEqualTo(ResponseCode.POLLING_TIMEOUT);
 
-        assertThat(world.send(TRIMMED, 0, "owed").code()).isEqualTo(ResponseCode.SUCCESS);
+        assertThat(world.send(topic, 0, "owed").code()).isEqualTo(ResponseCode.SUCCESS);
         world.settle();
 
-        assertThat(ConsumerWorld.bodies(pop(TRIMMED))).containsExactly("owed");
+        assertThat(ConsumerWorld.bodies(pop(topic))).containsExactly("owed");
     }
 
     @Test
