@@ -17,6 +17,8 @@ import java.util.OptionalLong;
 final class ExpirySearch {
     /// The number of queues whose cold reads are loaded in parallel.
     private static final Tunable STEP_QUEUES = new Tunable("ExpirySearch.STEP_QUEUES", 16, 1);
+    /// The time after which a step ends. Each store time costs the checksum of a whole record.
+    private static final long STEP_NANOS = 5_000_000;
 
     private final ShardContext context;
     private final TopicRetention.Sources sources;
@@ -41,14 +43,27 @@ final class ExpirySearch {
         return topic.equals(otherTopic) && keepMillis == otherKeepMillis;
     }
 
-    /// Completes the search, and returns the topic's new start position, which is at least `begin`.
-    long finish(long begin) throws IOException, ColdReadException {
-        while (!remaining.isEmpty())
+    /// Searches some queues. Returns false once all are searched.
+    boolean step() throws IOException, ColdReadException {
+        long begunNanos = context.clock().nanos();
+        while (!remaining.isEmpty() && hasTime(begunNanos))
             CachedReads.attemptEach(
                     remaining.stream().limit(context.tuned(STEP_QUEUES)).toList(), queue -> {
+                        do if (!hasTime(begunNanos)) return;
+                        while (queue.probe());
                         end = Math.max(end, queue.endOfExpired());
                         remaining.remove(queue);
                     });
+        return !remaining.isEmpty();
+    }
+
+    private boolean hasTime(long begunNanos) {
+        return context.clock().nanos() - begunNanos < STEP_NANOS;
+    }
+
+    /// Returns the topic's new start position, which is at least `begin`.
+    long result(long begin) {
+        assert remaining.isEmpty() : "queues remain to be searched";
         return pastExpiredFile(Math.max(begin, Math.min(end, firstUnexpired)));
     }
 
@@ -76,14 +91,24 @@ final class ExpirySearch {
             high = sources.queues().maxOffset(queue);
         }
 
+        /// Examines one more message. Returns false once the search is complete.
+        boolean probe() throws IOException {
+            if (!isLowExpired) {
+                isLowExpired = low != high && isOld(queue, low);
+            } else if (high - low > step) {
+                // Exponential search from the oldest message, because usually few have expired since the last check.
+                narrow(low + step);
+                step *= 2;
+            } else if (high - low > 1) {
+                narrow(low + (high - low) / 2);
+            }
+            return isLowExpired && high - low > 1;
+        }
+
         /// Returns the end position of the last expired message, or 0 if there is none. Earlier messages are at
         /// least as old.
         long endOfExpired() throws IOException {
-            if (!isLowExpired && (low == high || !isOld(queue, low))) return 0;
-            isLowExpired = true;
-            // Exponential search from the oldest message, because usually few have expired since the last check.
-            for (; high - low > step; step *= 2) narrow(low + step);
-            while (high - low > 1) narrow(low + (high - low) / 2);
+            if (!isLowExpired) return 0;
             return sources.queues()
                     .get(queue, low)
                     .map(last -> last.position() + last.size())

@@ -93,10 +93,10 @@ public final class TopicRetention {
 
     private long topicsVersion = -1;
     private final ArrayDeque<String> left = new ArrayDeque<>();
-    /// The search for the first topic in `left`, if a cold read has interrupted it.
+    /// The search for the first topic in `left`, if it has yielded or met a cold read.
     private @Nullable ExpirySearch search;
 
-    private boolean isLoading;
+    private boolean isPaused;
     private long roundNanos;
     /// The topic start positions that are appended but not yet indexed. Their records end at `loggedEnd`.
     private final Map<String, Long> logged = new HashMap<>();
@@ -137,7 +137,7 @@ public final class TopicRetention {
             sizes.count();
         }
         var found = new TreeMap<String, Long>();
-        if (!isLoading) advanceStarts(now, found);
+        if (!isPaused) advanceStarts(now, found);
         sizes.forEachStart((topic, start) -> {
             if (start > begin(topic)) found.merge(topic, start, Math::max);
         });
@@ -147,17 +147,23 @@ public final class TopicRetention {
     private void advanceStarts(long beganNanos, Map<String, Long> found) {
         try {
             while (!left.isEmpty() && context.clock().nanos() - beganNanos < STEP_NANOS) {
-                advanceStart(left.getFirst(), found);
+                if (!advanceStart(left.getFirst(), found)) {
+                    isPaused = true;
+                    context.lane().yieldThen(this::resume);
+                    return;
+                }
                 left.removeFirst();
                 search = null;
             }
         } catch (ColdReadException cold) {
-            isLoading = true;
-            cold.load(context.lane(), ReadPriority.BACKGROUND, () -> {
-                isLoading = false;
-                if (sources.log.isOpen()) everySecond();
-            });
+            isPaused = true;
+            cold.load(context.lane(), ReadPriority.BACKGROUND, this::resume);
         }
+    }
+
+    private void resume() {
+        isPaused = false;
+        if (sources.log.isOpen()) everySecond();
     }
 
     /// Called on the leader before the log is deleted below `position`. Topics with a longer retention must not
@@ -337,26 +343,28 @@ public final class TopicRetention {
         return Math.max(sources.queues.deletedAt(topic), start == TopicStarts.OF_THE_LOG ? logStart() : start);
     }
 
-    /// Computes a new start position past the topic's expired messages, and adds it to `found`.
-    private void advanceStart(String topic, Map<String, Long> found) throws ColdReadException {
-        if (!retentions.containsKey(topic) && !inherits(topic)) return;
+    /// Computes a new start position past the topic's expired messages, and adds it to `found`. Returns false if
+    /// the search needs another step.
+    private boolean advanceStart(String topic, Map<String, Long> found) throws ColdReadException {
+        if (!retentions.containsKey(topic) && !inherits(topic)) return true;
         long keepMillis = retentions.getOrDefault(
                 topic, Math.max(longestMillis, cluster.limits().keep().toMillis()));
         if (isKeptLonger(topic) && start(topic) == TopicStarts.OF_THE_LOG) {
             found.put(topic, begin(topic));
-            return;
+            return true;
         }
         try {
             if (search == null || !search.isFor(topic, keepMillis))
                 search = new ExpirySearch(context, sources, topic, keepMillis);
-            long end = Math.min(search.finish(begin(topic)), inherited.expiresBelow(topic));
-            if (end <= begin(topic)) return;
+            if (search.step()) return false;
+            long end = Math.min(search.result(begin(topic)), inherited.expiresBelow(topic));
+            if (end <= begin(topic)) return true;
             // If all needed messages have expired, move the start up to the log's. Only then can the topic
             // be recognized as empty, and its start position be cleared.
             boolean isOver = inherits(topic) && CachedReads.attempt(() -> inherited.endsBelow(topic, end));
             found.put(topic, isOver ? Math.max(end, logStart()) : end);
         } catch (CorruptRecordException e) {
-            if (e instanceof ArchivedRecordException archived && archived.isBeingFetched()) return;
+            if (e instanceof ArchivedRecordException archived && archived.isBeingFetched()) return true;
             logger.warn(
                     "retention of a topic is blocked by a corrupt record: {} topic={} node={}",
                     e.getMessage(),
@@ -365,6 +373,7 @@ public final class TopicRetention {
         } catch (IOException e) {
             throw new UncheckedIOException("retention of topic " + topic, e);
         }
+        return true;
     }
 
     /// Appends the topics' new start positions to the log. Returns false and appends nothing if the disk is full,
