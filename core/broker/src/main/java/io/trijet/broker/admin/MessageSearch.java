@@ -2,6 +2,7 @@
 package io.trijet.broker.admin;
 
 import io.trijet.environment.CachedReads;
+import io.trijet.environment.Clock;
 import io.trijet.environment.ColdReadException;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
@@ -48,6 +49,8 @@ public final class MessageSearch implements Feature {
     /// The maximum number of concurrent key searches that extend to messages retained beyond the commit log.
     private static final int MAX_LONG_SEARCHES = 32;
     private static final int PARALLEL_LOADS = 16;
+    /// The time after which reading yields. Each message of a batch costs the checksum of the whole record.
+    private static final long STEP_NANOS = 5_000_000;
 
     private static final String BY_TAG = "T";
 
@@ -62,11 +65,13 @@ public final class MessageSearch implements Feature {
     private final ArchiveWait wait;
     private final MemoryBudget memory;
     private final Tuning tuning;
+    private final Clock clock;
     private boolean isScanning;
     private int longSearches;
 
     public MessageSearch(ShardContext context, Indexes indexes, BrokerTopics topics) {
         tuning = context.tuning();
+        clock = context.clock();
         this.indexes = indexes;
         this.topics = topics;
         wait = new ArchiveWait(context);
@@ -172,22 +177,34 @@ public final class MessageSearch implements Feature {
         }
 
         private void readRest() throws ColdReadException {
-            // Start all fetches from the archive at once.
+            long begunNanos = clock.nanos();
+            // Start all fetches from the archive at once. If time runs out, this step reads only the first place.
             var archived = new ArrayList<ArchivedRecordException>();
-            CachedReads.attemptEach(
-                    unread, place -> indexes.finder().archived(place.record()).ifPresent(archived::add));
+            CachedReads.attemptEach(unread, place -> {
+                if (place.equals(unread.peek()) || hasTime(begunNanos))
+                    indexes.finder().archived(place.record()).ifPresent(archived::add);
+            });
             if (!archived.isEmpty()) {
                 wait.hold(archived.getFirst(), exchange, steps, this::readRest);
                 return;
             }
             try {
-                while (!unread.isEmpty() && add(unread.element())) unread.remove();
+                while (!unread.isEmpty() && add(unread.element())) {
+                    unread.remove();
+                    if (unread.isEmpty() || hasTime(begunNanos)) continue;
+                    steps.yieldThen(this::readRest);
+                    return;
+                }
             } catch (ColdReadException cold) {
                 throw cold.including(
                         unread.stream().limit(PARALLEL_LOADS).skip(1),
                         next -> indexes.finder().touch(next.record()));
             }
             respond();
+        }
+
+        private boolean hasTime(long begunNanos) {
+            return clock.nanos() - begunNanos < STEP_NANOS;
         }
 
         /// Adds the message to the response if it matches. Returns false if the response is full.

@@ -36,6 +36,8 @@ public record QueuePage(List<MemorySegment> messages, long next, boolean isAtEnd
     private static final int PARALLEL_LOADS = 32;
     /// The maximum number of entries per task. A page may have to skip all those of a damaged kept file.
     private static final Tunable STEP_ENTRIES = new Tunable("QueuePage.STEP_ENTRIES", 256, 1);
+    /// The time after which reading yields. Each message of a batch costs the checksum of the whole record.
+    private static final long STEP_NANOS = 5_000_000;
 
     public QueuePage {
         messages = List.copyOf(messages);
@@ -118,9 +120,12 @@ public record QueuePage(List<MemorySegment> messages, long next, boolean isAtEnd
             next = Math.clamp(next, min, max);
             isAwaited = false;
             int left = context.tuned(STEP_ENTRIES);
+            long begunNanos = context.clock().nanos();
             try {
-                for (; left > 0 && next != end && CachedReads.attempt(this::addNext); left--)
+                while (left > 0 && next != end && CachedReads.attempt(this::addNext)) {
                     next += wanted.isBackwards ? -1 : 1;
+                    left = context.clock().nanos() - begunNanos < STEP_NANOS ? left - 1 : 0;
+                }
             } catch (ColdReadException cold) {
                 throw cold.including(
                         IntStream.range(1, Math.min(PARALLEL_LOADS, wanted.count - found.size()))

@@ -221,7 +221,9 @@ final class PopReader {
         private long verifiedBytes(List<QueueEntry> entries) throws ColdReadException {
             var first = entries.getFirst();
             boolean isBatch = entries.size() > 1 || first.position() - first.record() > RecordLayout.HEADER_BYTES;
-            if (!isBatch) return first.size();
+            // A redelivery may end with the first message of a batch.
+            boolean mayBeginBatch = at + 1 == end && end < queues.maxOffset(queue);
+            if (!isBatch && !mayBeginBatch) return first.size();
             try (var header = CachedReads.attempt(() -> log.peek(first.record(), RecordLayout.HEADER_BYTES))) {
                 boolean isReadable = header.bytes().byteSize() >= RecordLayout.HEADER_BYTES;
                 return isReadable ? RecordLayout.length(header.bytes(), 0) : StepBudget.BYTES.standard();

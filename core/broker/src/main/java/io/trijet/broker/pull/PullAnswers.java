@@ -128,7 +128,7 @@ final class PullAnswers {
         try {
             CachedReads.attemptStep(() -> {
                 for (var each : stretches) {
-                    if (!views.isEmpty() && each.startsInsideBatch() && clock.nanos() - begunNanos > STEP_NANOS) break;
+                    if (!views.isEmpty() && scan.picksFromBatches() && clock.nanos() - begunNanos > STEP_NANOS) break;
                     views.add(log.read(each.record(), each.position(), each.length()));
                 }
             });

@@ -3,7 +3,6 @@ package io.trijet.broker.pull;
 
 import io.trijet.protocol.body.Subscription;
 import io.trijet.storage.index.QueueEntry;
-import io.trijet.storage.record.RecordLayout;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -22,10 +21,6 @@ final class PullScan {
         private static Stretch of(QueueEntry first, QueueEntry last, int messages) {
             int length = Math.toIntExact(last.position() + last.size() - first.position());
             return new Stretch(first.record(), first.position(), length, messages);
-        }
-
-        boolean startsInsideBatch() {
-            return position - record > RecordLayout.HEADER_BYTES;
         }
     }
 
@@ -100,6 +95,11 @@ final class PullScan {
     /// Returns true if no more messages fit into the response.
     boolean isFull() {
         return full;
+    }
+
+    /// Returns true if the filter has chosen only a part of some batch.
+    boolean picksFromBatches() {
+        return cutCount > 0;
     }
 
     int maxMessages() {
