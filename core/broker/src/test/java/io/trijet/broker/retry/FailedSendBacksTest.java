@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ClientLine;
 import io.trijet.broker.ConsumerWorld;
+import io.trijet.broker.timer.SmallLog;
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.cluster.config.Limit;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
@@ -19,6 +21,7 @@ import io.trijet.protocol.message.MessageId;
 import io.trijet.protocol.name.Language;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.ReplicationMode;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -128,6 +131,18 @@ final class FailedSendBacksTest {
 
         world.world.runFor(10 * SECOND);
         assertThat(sendBack(world, world.leader(), GO, offset)).contains(ResponseCode.SUCCESS);
+    }
+
+    @Test
+    void a_go_consumer_keeps_a_corrupt_message_that_has_outlived_the_log() {
+        var world = ConsumerWorld.configured(ReplicationMode.SINGLE, 1, SmallLog.keeping(Duration.ofDays(1), 2 << 20));
+        long offset = receiveOne(world);
+        world.createTopic("T", 1, "+reserve.time=720");
+        SmallLog.fill(world, 5);
+        assertThat(world.leader().count(BrokerMetric.LOG_BYTES_DELETED)).isPositive();
+        assertThat(world.leader().rot("fails")).isTrue();
+
+        assertThat(sendBack(world, world.leader(), GO, offset)).isEmpty();
     }
 
     @Test
