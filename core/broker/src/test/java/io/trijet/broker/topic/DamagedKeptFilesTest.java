@@ -26,6 +26,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Bit rot in the files of a topic that is kept for a month, on nodes that keep 2 MiB of log.
 final class DamagedKeptFilesTest {
@@ -104,6 +106,17 @@ final class DamagedKeptFilesTest {
                 if (answer.code() != 0) return found;
                 found.addAll(ConsumerWorld.bodies(answer));
             }
+        }
+
+        void pass(Duration time) {
+            for (int node = 0; node < nodes; node++)
+                world.node(node).machine().clock().jumpWall(time.toMillis());
+            world.world.runFor(30 * SECOND);
+        }
+
+        long minOffset() {
+            var queue = Fields.of("topic", "audit", "queueId", "0");
+            return ConsumerWorld.number(world.ask(world.leader(), line, RequestCode.GET_MIN_OFFSET, queue), "offset");
         }
 
         void assertSound() {
@@ -200,6 +213,23 @@ final class DamagedKeptFilesTest {
         assertThat(cluster.view(0).damage()).hasSize(1);
         assertThat(cluster.read(0)).isEqualTo(cluster.audit.subList(0, 2));
         assertThat(cluster.filesTaken(0)).isBetween(2L, 10L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void a_message_that_no_replica_can_read_expires_with_later_ones(int entry) {
+        var cluster = new Cluster(ReplicationMode.RAFT, 3);
+        for (int node = 0; node < 3; node++) cluster.rot(node, entry);
+        assertThat(cluster.read(0)).hasSize(entry);
+        cluster.pass(Duration.ofDays(29));
+        assertThat(cluster.minOffset()).isZero();
+        cluster.world.send("audit", 0, "fresh");
+
+        cluster.pass(Duration.ofDays(2));
+
+        assertThat(cluster.minOffset()).isEqualTo(cluster.audit.size());
+        cluster.world.world.runUntil(() -> cluster.view(0).damage().isEmpty(), 600 * SECOND);
+        assertThat(cluster.view(0).damage()).isEmpty();
     }
 
     @Test

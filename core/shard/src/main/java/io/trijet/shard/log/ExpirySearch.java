@@ -6,6 +6,8 @@ import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Tunable;
 import io.trijet.shard.ShardContext;
 import io.trijet.storage.index.QueueKey;
+import io.trijet.storage.record.ArchivedRecordException;
+import io.trijet.storage.record.CorruptRecordException;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.OptionalLong;
@@ -121,17 +123,28 @@ final class ExpirySearch {
         }
     }
 
-    /// Returns true if the message has expired. If its index entry is lost, or a wrong clock has dated it in the
+    /// Returns true if the message has expired. If it is unreadable, or a wrong clock has dated it in the
     /// future, a later message must prove that. Lowers `firstUnexpired` if it finds an unexpired message.
     private boolean isOld(QueueKey queue, long queueOffset) throws IOException {
         long last = sources.queues().maxOffset(queue) - 1;
         for (long distance = 0; ; distance = 2 * distance + 1) {
             long offset = Math.min(last, queueOffset + distance);
-            var stored = sources.times().at(queue, offset);
+            var stored = storeTime(queue, offset);
             boolean isDated = stored.isPresent() && context.clock().ageMillis(stored.getAsLong()) >= 0;
             if (isOld(stored)) return true;
             if (isDated) keepFrom(queue, offset);
             if (isDated || offset == last) return false;
+        }
+    }
+
+    /// Returns empty if the message or its index entry is corrupt. The damage may never be repaired, so it must not
+    /// block the topic's retention.
+    private OptionalLong storeTime(QueueKey queue, long queueOffset) throws IOException {
+        try {
+            return sources.times().at(queue, queueOffset);
+        } catch (CorruptRecordException e) {
+            if (e instanceof ArchivedRecordException archived && archived.isBeingFetched()) throw e;
+            return OptionalLong.empty(); // The read has reported the damage.
         }
     }
 
