@@ -187,3 +187,11 @@ size_backup() {
   [ $mib -ge 1024 ] || mib=1024
   TRIJET_NODE_OPTIONS="$(direct_memory_for "-Xmx${mib}m")-Xmx${mib}m $TRIJET_NODE_OPTIONS"
 }
+
+# Prints the heap size for 'mirror', which holds the offsets of its consumer groups: a quarter of the memory, as the
+# JVM chooses in a checkout, but at least 256 MiB.
+heap_for_mirror() {
+  local mib
+  mib=$(($(machine_mebibytes) / 4))
+  printf '%sm' $((mib < 256 ? 256 : mib))
+}
