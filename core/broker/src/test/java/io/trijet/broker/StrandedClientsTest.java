@@ -49,6 +49,30 @@ final class StrandedClientsTest {
             cluster.pass(Duration.ofSeconds(2));
             return clients;
         }
+
+        /// Sets the topic's retention on the second shard, through the majority.
+        void retainHours(int hours) {
+            var fields = Fields.builder()
+                    .add("topic", "T")
+                    .add("defaultTopic", "TBW102")
+                    .add("readQueueNums", 4)
+                    .add("writeQueueNums", 4)
+                    .add("perm", 6)
+                    .add("topicFilterType", "SINGLE_TAG")
+                    .add("attributes", "+reserve.time=" + hours)
+                    .build();
+            var answer =
+                    new TestClient(cluster, majority.getFirst(), 1).ask(RequestCode.UPDATE_AND_CREATE_TOPIC, fields);
+            assertThat(answer.code()).as(answer.remark()).isZero();
+        }
+
+        long minOffsetAfter(Duration time) {
+            for (var node : cluster.nodes) node.machine.clock().jumpWall(time.toMillis());
+            cluster.pass(Duration.ofSeconds(30));
+            var queue = Fields.of("topic", "T", "queueId", "0");
+            var answer = new TestClient(cluster, minority.getFirst(), 1).ask(RequestCode.GET_MIN_OFFSET, queue);
+            return ConsumerWorld.number(answer, "offset");
+        }
     }
 
     private static Sides start() {
@@ -109,6 +133,26 @@ final class StrandedClientsTest {
                     .map(broker -> broker.addresses().get(0L))
                     .containsExactly("mq.example.com:10911", "mq.example.com:11011");
         });
+    }
+
+    @Test
+    void a_side_without_the_first_shard_expires_nothing_by_an_outdated_retention() {
+        var sides = start();
+        sides.retainHours(1);
+        assertThat(sides.minOffsetAfter(Duration.ofMinutes(58))).isZero();
+        assertThat(sides.minority).anyMatch(node -> node.leads(1));
+        sides.split();
+        sides.cluster.pass(SETTLED);
+
+        sides.retainHours(2);
+        sides.cluster.pass(Duration.ofMinutes(1));
+
+        assertThat(sides.minOffsetAfter(Duration.ZERO)).as("during the split").isZero();
+        sides.cluster.network.healAll();
+        assertThat(sides.minOffsetAfter(Duration.ZERO)).as("after the split").isZero();
+        assertThat(sides.minOffsetAfter(Duration.ofHours(2)))
+                .as("after the new retention")
+                .isOne();
     }
 
     @Test

@@ -72,7 +72,7 @@ final class ControllerAssembly {
                 new DiskBalance(context, members, cluster.disks(), nodes::isFulfilled, leadership::isHere),
                 new ShardGrowth(context, members, routes.foreign()::names, leadsSettledNodes),
                 new NewShards(context, members, node.detector(), routes.leaders(), machine, leadership::isHere),
-                new ReadIndex(context, cluster.catalog(), level, router),
+                new ReadIndex(context, cluster.catalog(), level, router, routes.leaders()),
                 new CatalogDeletions(machine, config::shards),
                 edits,
                 new TopicAdministration(context, machine, state.topics(), edits, deletions),

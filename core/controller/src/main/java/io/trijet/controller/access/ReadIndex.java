@@ -2,6 +2,7 @@
 package io.trijet.controller.access;
 
 import io.trijet.cluster.config.AccessMode;
+import io.trijet.dispatch.route.KnownLeaders;
 import io.trijet.dispatch.route.RequestRouter;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
@@ -23,14 +24,21 @@ public final class ReadIndex implements Feature {
     private final SharedCatalog catalog;
     private final FeatureLevel level;
     private final RequestRouter router;
+    private final KnownLeaders leaders;
     private final boolean hasUsers;
     private boolean isRequestInFlight;
 
-    public ReadIndex(ShardContext context, SharedCatalog catalog, FeatureLevel level, RequestRouter router) {
+    public ReadIndex(
+            ShardContext context,
+            SharedCatalog catalog,
+            FeatureLevel level,
+            RequestRouter router,
+            KnownLeaders leaders) {
         this.context = context;
         this.catalog = catalog;
         this.level = level;
         this.router = router;
+        this.leaders = leaders;
         hasUsers = context.config().settings().access().mode() != AccessMode.DISABLED;
     }
 
@@ -46,6 +54,7 @@ public final class ReadIndex implements Feature {
 
     @Override
     public void everySecond() {
+        if (leaders.isLost(context.number())) catalog.markUnconfirmed();
         requestIfNeeded();
     }
 
@@ -54,7 +63,7 @@ public final class ReadIndex implements Feature {
     private void requestIfNeeded() {
         boolean isNeeded = hasUsers || catalog.isNeededCurrent();
         boolean isKnown = level.rejection("users").isEmpty();
-        if (!isNeeded || isRequestInFlight || catalog.isCurrent() || !isKnown) return;
+        if (!isNeeded || isRequestInFlight || catalog.isConfirmed() || !isKnown) return;
         isRequestInFlight = true;
         int lapses = catalog.staleCount();
         router.sendToOwnShard(context, RequestCode.READ_INDEX, Fields.NONE, response -> onResponse(response, lapses));

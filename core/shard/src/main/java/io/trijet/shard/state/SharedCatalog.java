@@ -16,6 +16,7 @@ public final class SharedCatalog implements StoredSettings.Source {
     private volatile Catalog published = Catalog.EMPTY;
     private volatile boolean known;
     private volatile boolean current;
+    private volatile boolean confirmed;
     private volatile boolean isNeededCurrent;
     private long position;
     private volatile long publishedEnd;
@@ -56,11 +57,17 @@ public final class SharedCatalog implements StoredSettings.Source {
         return current;
     }
 
-    /// Returns whether the catalog is known to be up to date. Unlike `isCurrent`, this also makes the node verify
+    /// Returns whether the catalog is current, and has also been verified since this node last lost the first shard's
+    /// leader. Thread-safe.
+    public boolean isConfirmed() {
+        return confirmed;
+    }
+
+    /// Returns whether the catalog is known to be up to date. Unlike `isConfirmed`, this also makes the node verify
     /// that with the leader from now on; see `ReadIndex`. Thread-safe.
     public boolean isSurelyCurrent() {
         isNeededCurrent = true;
-        return current;
+        return confirmed;
     }
 
     /// Returns whether any caller has required a current catalog through `isSurelyCurrent`.
@@ -71,8 +78,15 @@ public final class SharedCatalog implements StoredSettings.Source {
     /// Marks the catalog as possibly stale, because the node was isolated and may have missed changes.
     public void markStale() {
         staleCount++;
-        requiredEnd = Long.MAX_VALUE;
+        markUnconfirmed();
         current = false;
+    }
+
+    /// Suspends deletions until the next read index, because the catalog may change beyond a partition. Unlike
+    /// `markStale`, this lets the node keep serving the users that it knows.
+    public void markUnconfirmed() {
+        requiredEnd = Long.MAX_VALUE;
+        confirmed = false;
     }
 
     /// Returns how many times the catalog has been marked as possibly stale.
@@ -90,13 +104,14 @@ public final class SharedCatalog implements StoredSettings.Source {
     }
 
     private void updateCurrent() {
-        if (current || publishedEnd < requiredEnd) return;
+        if (confirmed || publishedEnd < requiredEnd) return;
         current = true;
+        confirmed = true;
         report();
     }
 
     /// Registers a listener that is called on the first shard's lane when a new catalog is published, or `isKnown`
-    /// or `isCurrent` becomes true. Thread-safe.
+    /// or `isConfirmed` becomes true. Thread-safe.
     @Override
     public void listen(Runnable listener) {
         listeners.add(listener);
