@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.integration.launcher;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.harness.cluster.ShortProcess;
+import io.trijet.integration.tree.SourceTree;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The launcher of the server package, with a `java` that prints its arguments.
+@EnabledOnOs(OS.LINUX)
+final class PackagedLauncherTest {
+    @TempDir
+    private Path root;
+
+    @BeforeEach
+    void install() throws Exception {
+        var sources = SourceTree.root().resolve("package");
+        for (var directory : List.of("bin", "lib", "runtime/bin")) Files.createDirectories(root.resolve(directory));
+        Files.copy(sources.resolve("trijet"), root.resolve("bin/trijet"));
+        Files.copy(sources.resolve("commands"), root.resolve("lib/commands"));
+        Files.writeString(
+                root.resolve("lib/jvm.sh"),
+                Files.readString(sources.resolve("jvm.sh")) + "machine_mebibytes() { echo $MEMORY; }\n");
+        Files.writeString(root.resolve("lib/tools.jars"), "tools.jar\n");
+        Checkout.program(root.resolve("runtime/bin/java"), "#!/bin/sh\nprintf '%s\\n' \"$@\"\n");
+    }
+
+    @Test
+    void the_heap_of_the_mirror_grows_with_the_machine() throws Exception {
+        assertThat(heap("status", 8192)).isEqualTo("-Xmx256m");
+        assertThat(heap("mirror", 512)).isEqualTo("-Xmx256m");
+        assertThat(heap("mirror", 8192)).isEqualTo("-Xmx2048m");
+    }
+
+    private String heap(String command, int machineMebibytes) throws Exception {
+        var launcher = root.resolve("bin/trijet").toString();
+        return ShortProcess.require("env", "MEMORY=" + machineMebibytes, "bash", launcher, command)
+                .lines()
+                .filter(line -> line.startsWith("-Xmx"))
+                .toList()
+                .getLast();
+    }
+}
