@@ -33,7 +33,7 @@ children_of() {
 }
 
 # Prints the command lines of the processes that the given options of ps select, whatever the terminal and locale.
-command_lines() { COLUMNS=100000 LC_ALL=C ps "$@" -o args= 2>/dev/null; }
+command_lines() (export COLUMNS=100000 LC_ALL=C && exec ps "$@" -o args= 2>/dev/null)
 
 # end_after SECONDS PID: terminates the process if it still runs after that time. Returns at once.
 end_after() {
