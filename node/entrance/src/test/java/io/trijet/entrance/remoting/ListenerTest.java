@@ -665,7 +665,8 @@ class ListenerTest {
 
             socket.close();
 
-            assertThat(received.poll(20, TimeUnit.SECONDS)).isEqualTo("request 3");
+            // Request 2 is handled too if its turn comes between the failed write and the close event.
+            Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> received.contains("request 3"));
         }
     }
 
