@@ -263,6 +263,36 @@ final class NewShardsTest {
         assertThat(failing.broker().warnings()).isEmpty();
     }
 
+    /// Each amount of free space runs out at another of the replica's files.
+    @Test
+    void a_node_survives_a_disk_that_fills_while_it_creates_the_replica() {
+        for (int freeKib = 0; freeKib <= 48; freeKib += 8) {
+            cluster = clusterWith(UnaryOperator.identity());
+            start();
+            cluster.node(2).machine.disk().limitFreeSpace(freeKib << 10);
+            assertThat(rejection(NEW)).isEmpty();
+            assertOpensOnceThereIsSpace();
+        }
+    }
+
+    @Test
+    void it_opens_after_all_disks_were_full_before_its_first_election() {
+        assertThat(rejection(NEW)).isEmpty();
+        cluster.until(() -> cluster.nodes.stream()
+                .allMatch(node -> node.broker().nodeList().added().stream()
+                        .anyMatch(shard -> !shard.initialVoters().isEmpty())));
+        for (var node : cluster.nodes) node.machine.disk().limitFreeSpace(0);
+        assertOpensOnceThereIsSpace();
+    }
+
+    private void assertOpensOnceThereIsSpace() {
+        cluster.pass(Duration.ofSeconds(8));
+        for (var node : cluster.nodes) node.machine.disk().restoreFreeSpace();
+        if (cluster.node(2).count(BrokerMetric.NAMES_NOT_OPENED) > 0) restart(2);
+        cluster.until(() -> has(2, Stage.READABLE));
+        cluster.until(() -> cluster.node(2).shard(3).replication().safeEnd() > 0);
+    }
+
     @Test
     void a_group_whose_settings_differ_by_broker_name_gets_those_of_the_first_on_it() {
         for (int shard = 0; shard < 3; shard++) {

@@ -119,13 +119,18 @@ final class RaftReplication extends ReplicatedMember {
     // ---- Periodic work
 
     /// Updates whether this member is eligible to vote and lead. It is ineligible if it may have lost state, has a
-    /// corrupt log, is stalled or shutting down, cannot save a vote, or cannot join a forced recovery.
+    /// corrupt log, is stalled or shutting down, has no room for a term, or cannot join a forced recovery.
     private void updateEligibility() throws IOException {
         var status = recovery.status();
         raft.zones(status.waivesZones() ? List.of() : sites.acknowledgingZones());
         boolean mayVote =
                 confirms() && keepsUp() && !isDraining() && status.conflict().isEmpty();
-        raft.eligible(mayVote && (raft.isLeader() || store.canSave()));
+        raft.eligible(mayVote && (raft.isLeader() || hasRoomForTerm()));
+    }
+
+    /// Returns true if a vote and a term's first record fit on the disk. An empty log has no preallocated space.
+    private boolean hasRoomForTerm() throws IOException {
+        return log.end() == 0 ? store.hasRoom() : store.canSave();
     }
 
     private void leaderTick(LeaderRole leading, long now) throws IOException {

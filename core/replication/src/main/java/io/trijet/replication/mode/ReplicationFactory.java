@@ -25,6 +25,7 @@ public final class ReplicationFactory {
         int members = parts.membership().members().size();
         check(mode, members);
         var store = new HardStateStore(parts.memory(), parts.membership().isInitialMember());
+        store.allocate();
         return switch (mode) {
             case SINGLE -> new StandaloneReplication(parts, store);
             case ASYNC, SYNC -> new FixedLeaderReplication(mode, parts, store);

@@ -151,7 +151,15 @@ public final class HardStateStore {
     public void save(Remembered changed) throws IOException {
         assert changed.hardState().canSucceed(remembered.hardState()) : changed + " after " + remembered;
         assert changed.lossy() >= remembered.lossy() : "lossy term " + changed.lossy() + " after " + remembered.lossy();
-        if (changed.equals(remembered)) return;
+        if (!changed.equals(remembered)) write(changed);
+    }
+
+    /// Creates the term file if it is missing, because the disk may be full when the first term begins.
+    public void allocate() throws IOException {
+        if (termFile.value().isEmpty()) write(remembered);
+    }
+
+    private void write(Remembered changed) throws IOException {
         var to = new BigEndianWriter(64)
                 .putByte(VERSION)
                 .putLong(changed.term())
