@@ -12,6 +12,7 @@ import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.replication.ReplicationMode;
 import java.time.Duration;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,8 +59,7 @@ final class UncommittedStartsTest {
         if (slave != Slave.CONNECTED)
             world.network.isolate(world.node(1).machine.id());
         if (slave == Slave.LONG_CUT_OFF) world.world.runFor(10 * SECOND);
-        boolean hasStarted =
-                pop(topic).code() == ResponseCode.POLLING_TIMEOUT || pop(topic).code() == ResponseCode.POLLING_TIMEOUT;
+        boolean hasStarted = IntStream.range(0, 2).anyMatch(_ -> pop(topic).code() == ResponseCode.POLLING_TIMEOUT);
         world.node(0).kill();
         world.node(1).broker().promote(ConsumerWorld.SHARD, false, _ -> {});
         world.world.runFor(10 * SECOND);

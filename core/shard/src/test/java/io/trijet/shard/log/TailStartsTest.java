@@ -29,26 +29,28 @@ final class TailStartsTest {
 
     private final World world = new World(1);
     private final SimulatedNode machine = new SimulatedNode(world, new SimulatedNetwork(world), new NodeId("n0"));
-    private CommitLog log;
-    private TailStarts tail;
     private long term = 1;
+
+    private interface Scenario {
+        void run(CommitLog log, TailStarts tail) throws IOException;
+    }
 
     @Test
     void an_unread_tail_may_keep_any_topic_and_is_finished_while_the_log_grows() {
-        withLog(() -> {
-            fill(2);
+        withLog((log, tail) -> {
+            fill(log, 2);
             assertThat(tail.mayKeepMore(200, NO_TOPICS)).isTrue();
-            fill(2);
+            fill(log, 2);
             assertThat(tail.mayKeepMore(200, NO_TOPICS)).isFalse();
         });
     }
 
     @Test
     void a_topic_counts_only_if_the_log_start_passes_it_in_the_tail() {
-        withLog(() -> {
+        withLog((log, tail) -> {
             var recreated = new Indexed(0, 100, Map.of("audit", 150L));
             assertThat(tail.mayKeepMore(200, recreated)).isFalse();
-            begin(200, Map.of("new", 300L));
+            begin(log, 200, Map.of("new", 300L));
             assertThat(tail.mayKeepMore(200, recreated)).isTrue();
             assertThat(tail.mayKeepMore(201, recreated)).isFalse();
         });
@@ -56,8 +58,8 @@ final class TailStartsTest {
 
     @Test
     void no_replica_waits_for_topics_that_are_kept_already_or_not_at_all() {
-        withLog(() -> {
-            begin(200, Map.of("audit", 120L, "short", TopicStarts.OF_THE_LOG, "new", 200L));
+        withLog((log, tail) -> {
+            begin(log, 200, Map.of("audit", 120L, "short", TopicStarts.OF_THE_LOG, "new", 200L));
             assertThat(tail.mayKeepMore(200, new Indexed(0, 100, Map.of("audit", 100L, "short", 150L))))
                     .isFalse();
         });
@@ -65,43 +67,44 @@ final class TailStartsTest {
 
     @Test
     void starts_that_another_term_has_replaced_do_not_count() {
-        withLog(() -> {
-            begin(200, Map.of("audit", 100L));
+        withLog((log, tail) -> {
+            begin(log, 200, Map.of("audit", 100L));
             assertThat(tail.mayKeepMore(200, NO_TOPICS)).isTrue();
             log.truncateTo(0);
             term++;
-            fill(1);
+            fill(log, 1);
             assertThat(tail.mayKeepMore(200, NO_TOPICS)).isFalse();
         });
     }
 
     @Test
     void a_corrupt_record_may_keep_any_topic() {
-        withLog(() -> {
-            fill(200);
+        withLog((log, tail) -> {
+            fill(log, 200);
             machine.disk().directory("log").rot("00000000000000000000", 100, 0);
             for (int i = 0; i < 300; i++)
                 assertThat(tail.mayKeepMore(200, NO_TOPICS)).isTrue();
         });
     }
 
-    private void begin(long logStart, Map<String, Long> topicStarts) throws IOException {
-        append(RecordKind.TOPIC_START, LoggedStarts.encode(new TreeMap<>(topicStarts)));
+    private void begin(CommitLog log, long logStart, Map<String, Long> topicStarts) throws IOException {
+        append(log, RecordKind.TOPIC_START, LoggedStarts.encode(new TreeMap<>(topicStarts)));
         append(
+                log,
                 RecordKind.LOG_START,
                 ByteBuffer.allocate(Long.BYTES).putLong(logStart).array());
     }
 
-    private void fill(int steps) throws IOException {
-        for (int i = 0; i < steps; i++) append(RecordKind.STATE, new byte[STEP_BYTES]);
+    private void fill(CommitLog log, int steps) throws IOException {
+        for (int i = 0; i < steps; i++) append(log, RecordKind.STATE, new byte[STEP_BYTES]);
     }
 
-    private void append(RecordKind kind, byte[] payload) throws IOException {
+    private void append(CommitLog log, RecordKind kind, byte[] payload) throws IOException {
         log.append(kind, term, payload.length, (target, _) -> target.copyFrom(MemorySegment.ofArray(payload)));
         log.write();
     }
 
-    private void withLog(CachedReads.Step<IOException> test) {
+    private void withLog(Scenario test) {
         var environment = machine.start();
         var context =
                 new StorageContext(environment.disk(), machine.lane("group"), environment.clock(), environment.meter());
@@ -110,9 +113,8 @@ final class TailStartsTest {
             var config = StorageConfig.withSegments(256 << 10);
             try {
                 CommitLog.format(context, identity, config);
-                log = CommitLog.open(context, identity, config, DamagePolicy.REFUSE);
-                tail = new TailStarts(log, _ -> STEP_BYTES);
-                CachedReads.blockingStep(test);
+                var log = CommitLog.open(context, identity, config, DamagePolicy.REFUSE);
+                CachedReads.blockingStep(() -> test.run(log, new TailStarts(log, _ -> STEP_BYTES)));
                 log.close();
             } catch (IOException e) {
                 throw new AssertionError(e);
