@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// With several broker names, retries and delayed messages end up where their consumers look for them.
@@ -106,6 +107,34 @@ final class StrandedMessagesTest {
         subscribe("T");
         cluster.pass(TWO_ROUNDS);
         assertThat(pop(A, "T")).containsExactly("a");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true"})
+    void a_popped_message_is_retried_or_dead_lettered_once_its_group_pulls(boolean atLeader, boolean fitsRetry) {
+        setTopic(B, RETRIES, 1, Permission.READ_WRITE);
+        setTopic(B, "%DLQ%g", 1, Permission.READ_WRITE);
+        send("U", 0, MessageProperties.of("p", "x".repeat(fitsRetry ? 32_000 : 32_640)), "large");
+        var pop = Fields.builder()
+                .add("consumerGroup", "g")
+                .add("queueId", 0)
+                .add("maxMsgNums", 1)
+                .add("invisibleTime", 1000);
+        assertThat(ConsumerWorld.bodies(ask(B, RequestCode.POP_MESSAGE, "U", pop)))
+                .containsExactly("large");
+
+        var pull = Fields.builder()
+                .addAll(ConsumerWorld.pull("g", "U", 0, 1, 4, 0, "*", 1))
+                .add("bname", B)
+                .build();
+        var consumer = new TestClient(cluster, cluster.node(atLeader ? 1 : 0));
+        for (int i = 0; i < 20; i++) {
+            consumer.ask(RequestCode.PULL_MESSAGE, pull);
+            cluster.pass(Duration.ofSeconds(2));
+        }
+
+        assertThat(maxOffset(B, RETRIES, 0)).isEqualTo(fitsRetry ? 1 : 0);
+        assertThat(maxOffset(B, "%DLQ%g", 0)).isEqualTo(fitsRetry ? 0 : 1);
     }
 
     @Test

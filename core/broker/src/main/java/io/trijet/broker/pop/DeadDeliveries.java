@@ -213,6 +213,11 @@ final class DeadDeliveries {
             end(message);
             return;
         }
+        if (result.code() == ResponseCode.MESSAGE_ILLEGAL && copy.delayLevel != DEAD_LETTER_LEVEL) {
+            // The retry will never fit, but a dead letter needs fewer properties.
+            queued.add(new Copy(message, copy.poppedMillis, DEAD_LETTER_LEVEL));
+            return;
+        }
         sentBack.remove(message); // A later pop tries again.
         if (result.code() != ResponseCode.SYSTEM_BUSY) stillDue(copy).ifPresent(due -> postpone(message, due));
         long now = context.clock().nanos();

@@ -8,6 +8,7 @@ import io.trijet.protocol.name.Names;
 import io.trijet.shard.request.ArrivedRequest;
 import io.trijet.shard.state.BrokerState;
 import io.trijet.shard.state.RecentForks;
+import io.trijet.shard.state.RetryQueues;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.QueueKey;
 import java.util.function.Supplier;
@@ -45,6 +46,15 @@ public final class ReplicaOffsets {
     boolean isExpired(Request.Pull pull) {
         return pull.queueOffset() < queues.minOffset(queue(pull))
                 && !pull.group().equals(Names.TOOLS_GROUP);
+    }
+
+    /// Returns true if the pull is at the end of its queue, and its group has unacknowledged messages that it popped
+    /// from that queue or from the topic's retries. The leader retries those only when it sees such a pull.
+    boolean leavesPopped(Request.Pull pull) {
+        var popped = state.get().deliveriesOf(pull.group());
+        if (popped.isEmpty() || pull.queueOffset() < queues.maxOffset(queue(pull))) return false;
+        var retries = popped.subMap(RetryQueues.alias(pull.topic(), 0), new QueueKey(pull.topic(), Integer.MAX_VALUE));
+        return popped.containsKey(queue(pull)) || !retries.isEmpty();
     }
 
     /// Returns true if serving this pull or pop now could skip messages. After a crash, a queue's minimum offset

@@ -194,20 +194,20 @@ public final class RequestProcessor {
 
     private void route(ArrivedRequest request) {
         boolean isForLeader =
-                request.command().needsLeader() || !keepsMessages() || mayNeedMoving(request) || isAhead(request);
+                request.command().needsLeader() || !keepsMessages() || isPullForLeader(request) || isAhead(request);
         boolean isAccepted = !isLeaving || OneWayRequests.isUnattended(request);
         if (isForLeader && isAccepted && !leadsAndServes()) serveElsewhere(adopted(request));
         else if (isServing.getAsBoolean() && keepsMessages()) serveHere(request);
         else turnAway(request);
     }
 
-    private boolean mayNeedMoving(ArrivedRequest request) {
+    private boolean isPullForLeader(ArrivedRequest request) {
         if (!(request.content() instanceof Request.Pull pull) || leadsAndServes()) return false;
         if (offsets.needsValidation(pull, request)) return true;
         if (leadership.isHere()) return false;
         if (offsets.isReset(pull)) return true;
         return isServing.getAsBoolean()
-                && offsets.isExpired(pull)
+                && (offsets.isExpired(pull) || offsets.leavesPopped(pull))
                 && leadership.leader().filter(leader -> !isDown(leader)).isPresent();
     }
 
