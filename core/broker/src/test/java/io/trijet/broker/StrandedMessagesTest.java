@@ -137,6 +137,35 @@ final class StrandedMessagesTest {
         assertThat(maxOffset(B, "%DLQ%g", 0)).isEqualTo(fitsRetry ? 0 : 1);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 100, 1000})
+    void a_message_that_fills_a_record_is_not_stranded(int spareBytes) {
+        setTopic(B, RETRIES, 1, Permission.READ_WRITE);
+        setTopic(B, "%DLQ%g", 1, Permission.READ_WRITE);
+        var fields = sendFields("U", 0, MessageProperties.NONE);
+        var rejected = client().ask(RequestCode.SEND_MESSAGE_V2, fields, TestClient.bytes("x".repeat(1 << 20)));
+        var sizes = String.valueOf(rejected.remark()).split("\\D+", -1);
+        int excessBytes = Integer.parseInt(sizes[1]) - Integer.parseInt(sizes[2]);
+        send("U", 0, MessageProperties.NONE, "x".repeat((1 << 20) - excessBytes - spareBytes));
+        var pop = Fields.builder()
+                .add("consumerGroup", "g")
+                .add("queueId", 0)
+                .add("maxMsgNums", 1)
+                .add("invisibleTime", 1000);
+        assertThat(ask(B, RequestCode.POP_MESSAGE, "U", pop).code()).isZero();
+
+        var pull = Fields.builder()
+                .addAll(ConsumerWorld.pull("g", "U", 0, 1, 4, 0, "*", 1))
+                .add("bname", B)
+                .build();
+        for (int i = 0; i < 20; i++) {
+            client().ask(RequestCode.PULL_MESSAGE, pull);
+            cluster.pass(Duration.ofSeconds(2));
+        }
+
+        assertThat(maxOffset(B, RETRIES, 0) + maxOffset(B, "%DLQ%g", 0)).isOne();
+    }
+
     @Test
     void a_retry_queue_that_keeps_growing_does_not_starve_the_next() {
         setTopic(B, RETRIES, 2, Permission.READ_WRITE);

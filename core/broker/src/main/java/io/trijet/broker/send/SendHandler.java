@@ -242,7 +242,9 @@ public final class SendHandler implements Feature {
         var bornHost =
                 arrival.bornHost == null ? brokerProperties.bornHost(arrival.exchange.connection()) : arrival.bornHost;
         try {
-            append(arrival, accept, queueId, messages.of(arrival.send, bornHost, accept, queueId));
+            var drafts = messages.of(arrival.send, bornHost, accept, queueId);
+            if (isDeadLetter(arrival, accept)) drafts = List.of(fittedDeadLetter(drafts.getFirst()));
+            append(arrival, accept, queueId, drafts);
         } catch (MessageDrafts.IllegalMessageException e) {
             reject(
                     arrival,
@@ -253,6 +255,21 @@ public final class SendHandler implements Feature {
             var why = String.valueOf(e.getMessage());
             reject(arrival, ResponseCode.MESSAGE_ILLEGAL, why, RejectedSends.Reason.OTHER);
         }
+    }
+
+    private static boolean isDeadLetter(Arrival arrival, Decision.Accept accept) {
+        return Names.isRetryTopic(arrival.send.topic())
+                && Names.isDeadLetterTopic(accept.topic().name());
+    }
+
+    /// Omits informational properties if the dead letter would exceed a record. It keeps the topic that a redrive
+    /// needs.
+    private MessageDraft fittedDeadLetter(MessageDraft letter) {
+        return writer.fitted(writer.fittedWithout(
+                letter,
+                PropertyNames.DEAD_LETTER_ORIGIN_MESSAGE_ID,
+                PropertyNames.DEAD_LETTER_ORIGIN_TOPIC,
+                PropertyNames.ORIGIN_MESSAGE_ID));
     }
 
     /// Returns the maximum size of a send in the log. A message that waits in a system topic must leave room to
@@ -348,8 +365,7 @@ public final class SendHandler implements Feature {
 
     private void count(Arrival arrival, Decision.Accept accept, List<MessageDraft> drafts, long bytes) {
         var topic = arrival.send.topic();
-        boolean isDead = Names.isRetryTopic(topic)
-                && Names.isDeadLetterTopic(accept.topic().name());
+        boolean isDead = isDeadLetter(arrival, accept);
         if (isDead) meter.add(BrokerMetric.MESSAGES_DEAD, 1);
         if (accept.schedule().isPresent()) meter.add(BrokerMetric.DELAYED_SCHEDULED, 1);
         if (arrival.isSentBack()) {
