@@ -2,9 +2,6 @@
 package io.trijet.protocol;
 
 /// Limits for input from the network, each checked before memory is allocated.
-///
-/// `bodyBytes` is lowered if a consumer could not receive such a body. Consumers are assumed to accept frames of
-/// `frameBytes` or 16 MiB, whichever is more.
 public record Limits(
         int frameBytes,
         int headerBytes,
@@ -15,11 +12,6 @@ public record Limits(
         int derivedTopicChars,
         int groupChars,
         int batchMessages) {
-    /// The largest frame that RocketMQ's Java client reads by default (`NettyDecoder`).
-    private static final int CLIENT_FRAME_BYTES = 16 << 20;
-    /// The room for a response's header, and for a message's fields, topic and properties.
-    private static final int DELIVERY_BYTES = 64 << 10;
-
     /// The default limits. They match RocketMQ's (`NettyDecoder`, `MessageStoreConfig`, `TopicValidator`), except
     /// for the header and batch limits, which Trijet adds.
     public static final Limits DEFAULT =
@@ -41,6 +33,5 @@ public record Limits(
             throw new IllegalArgumentException("topicChars must be between 1 and derivedTopicChars, was " + topicChars);
         if (derivedTopicChars > Short.MAX_VALUE || groupChars < 1 || batchMessages < 1)
             throw new IllegalArgumentException("derivedTopicChars, groupChars or batchMessages out of range");
-        bodyBytes = Math.min(bodyBytes, Math.max(frameBytes, CLIENT_FRAME_BYTES) - DELIVERY_BYTES);
     }
 }
