@@ -170,16 +170,22 @@ final class NewShardsTest {
 
     @Test
     void a_topic_that_is_changed_while_it_opens_stays_on_it() {
+        // Slow commits, so that several edits arrive while the opening is logged but not committed.
+        long fsyncNanos = Duration.ofMillis(20).toNanos();
+        for (var node : cluster.nodes) node.machine.disk().fsyncTakes(fsyncNanos, fsyncNanos);
         assertThat(rejection(NEW)).isEmpty();
         var operator = new TestClient(cluster, cluster.node(0), 0);
         // Each value must be new, because an edit that changes nothing is not logged.
         for (int time = 87_600; !has(0, Stage.READABLE); time++) {
             operator.send(RequestCode.UPDATE_AND_CREATE_TOPIC, topic("plain", "+reserve.time=" + time));
-            cluster.pass(Duration.ofMillis(1));
+            cluster.pass(Duration.ofMillis(5));
         }
-        cluster.pass(Duration.ofSeconds(1));
 
-        assertThat(permissions(0, "plain")).containsKey(NEW);
+        // A later edit could restore what an earlier one has removed.
+        for (int i = 0; i < 100; i++) {
+            cluster.pass(Duration.ofMillis(5));
+            assertThat(permissions(0, "plain")).containsKey(NEW);
+        }
     }
 
     @Test
