@@ -195,6 +195,11 @@ public interface Log extends AutoCloseable {
     interface LogView extends AutoCloseable {
         MemorySegment bytes();
 
+        /// Returns true if the bytes come from the write buffer, so that the disk cannot have corrupted them.
+        default boolean isBuffered() {
+            return false;
+        }
+
         @Override
         void close();
     }

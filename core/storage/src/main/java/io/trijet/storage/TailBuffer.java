@@ -49,6 +49,11 @@ final class TailBuffer implements AutoCloseable {
         }
 
         @Override
+        public boolean isBuffered() {
+            return true;
+        }
+
+        @Override
         public void close() {
             assert openViews > 0 : "a view of " + shown.byteSize() + " bytes was closed twice";
             openViews--;

@@ -8,16 +8,13 @@ import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordReader;
 import java.io.IOException;
 
-/// Reads the records of a log in bounded steps. Records that existed when the log was opened are verified, because an
-/// index must not be built from corrupt bytes. Newer ones were written or verified by this process; if they are read a
-/// second time they are verified again, because of bit rot.
+/// Reads the records of a log in bounded steps. Records that come from a file are verified, because an index must not
+/// be built from corrupt bytes. Those in the write buffer were created or verified by this process.
 final class LogWalker {
     private final Log log;
-    private long checkedTo;
 
     LogWalker(Log log) {
         this.log = log;
-        this.checkedTo = log.end();
     }
 
     /// Callback for each record, with the reader positioned at that record.
@@ -33,12 +30,11 @@ final class LogWalker {
         if (from >= to) return from;
         int bytes = (int) Math.min(stepBytes, to - from);
         try (var view = CachedReads.attempt(() -> log.transientView(from, bytes))) {
-            boolean isOld = from < checkedTo;
-            var records =
-                    isOld ? RecordReader.verifying(view.bytes(), from) : RecordReader.trusting(view.bytes(), from);
+            var records = view.isBuffered()
+                    ? RecordReader.trusting(view.bytes(), from)
+                    : RecordReader.verifying(view.bytes(), from);
             try {
                 while (records.next()) {
-                    checkedTo = Math.max(checkedTo, records.end());
                     if (!visitor.visit(records)) return records.position();
                 }
             } catch (CorruptRecordException e) {
