@@ -17,8 +17,7 @@ record CopyMark(String mirror, String brokerName, int queueId, long offset) {
     static final String TOPIC = "MIRRORED_TOPIC";
     static final String MIRROR_NAME = "[A-Za-z0-9_-]{1,64}";
     private static final String SEPARATOR = "/";
-    private static final Pattern TEXT =
-            Pattern.compile("(" + MIRROR_NAME + ")/([^/]{1,255})/([0-9]{1,9})/([0-9]{1,18})");
+    private static final Pattern TEXT = Pattern.compile("(" + MIRROR_NAME + ")/(.{1,255})/([0-9]{1,9})/([0-9]{1,18})");
 
     /// Returns the source location stored in a mirrored message, or empty if no mirror wrote the message.
     static Optional<CopyMark> of(StoredMessage message) {

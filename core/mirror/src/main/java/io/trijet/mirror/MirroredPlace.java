@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 ///
 /// Text form: `broker-a/3/41/ID`, with a hexadecimal id. Lists are separated by `;`.
 record MirroredPlace(String brokerName, int queueId, long offset, long id) {
-    private static final Pattern TEXT = Pattern.compile("([^/]{1,255})/([0-9]{1,9})/([0-9]{1,18})/([0-9a-f]{1,16})");
+    private static final Pattern TEXT = Pattern.compile("(.{1,255})/([0-9]{1,9})/([0-9]{1,18})/([0-9a-f]{1,16})");
 
     /// Computes the id of a message that is not a copy.
     static long id(MessageQueue queue, StoredMessage message) {

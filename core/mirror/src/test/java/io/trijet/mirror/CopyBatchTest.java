@@ -107,7 +107,7 @@ final class CopyBatchTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"-", "a/b/c", "a/b/x/1", "a/b/1/2/3", "a/b/-1/2", "a b/c/1/2"})
+    @ValueSource(strings = {"-", "a/b/c", "a/b/x/1", "a/b/1/2/", "a/b/-1/2", "a b/c/1/2"})
     void a_message_without_a_whole_mark_is_no_copy(String text) {
         assertThat(CopyMark.of(message("orders", 0, new byte[1], MessageProperties.NONE.with(CopyMark.PLACE, text))))
                 .isEmpty();
@@ -131,6 +131,17 @@ final class CopyBatchTest {
             assertThat(Provenance.of(message)).contains(provenance);
             assertThat(provenance.earlier()).hasSize(Math.min(hop, Provenance.MAX_EARLIER));
             assertThat(QueueScan.Entry.of(queue, message).place().id()).isEqualTo(id);
+        }
+    }
+
+    @Test
+    void a_copy_is_recognized_if_its_broker_name_contains_slashes() {
+        var site = new OneQueueSite("orders");
+        var original = site.store();
+        for (var name : List.of("eu-d", "eu/d", "/eu/1/2/")) {
+            var anchors = List.of(new MirroredPlace(name, 1, 2, 15), new MirroredPlace(name, 3, 4, 5));
+            var provenance = Provenance.ofCopy(original, new CopyMark("site", name, 3, 41), anchors);
+            assertThat(Provenance.of(site.store(provenance.on(original)))).contains(provenance);
         }
     }
 
