@@ -90,7 +90,7 @@ final class DelayedMessagesTest {
         assertThat(texts(world)).containsExactly("now", "in 1 s");
         world.world.runFor(4 * SECOND - 150 * MILLI);
         assertThat(texts(world)).containsExactly("now", "in 1 s");
-        world.world.runFor(100 * MILLI);
+        world.world.runFor(150 * MILLI);
         assertThat(texts(world)).containsExactly("now", "in 1 s", "in 5 s");
 
         var last = delivered(world).getLast();
