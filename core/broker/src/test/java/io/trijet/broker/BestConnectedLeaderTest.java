@@ -79,6 +79,26 @@ final class BestConnectedLeaderTest {
     }
 
     @Test
+    void leadership_moves_only_once_the_links_have_stopped_changing() {
+        var five = new TestCluster(ReplicationMode.RAFT, 5, List.of("broker-a"), settings -> settings);
+        five.opener = ReplicationFactory::open;
+        five.start();
+        five.pass(Duration.ofSeconds(30));
+        assertThat(five.node(0).leads(0)).isTrue();
+
+        five.network.cut(N0, N2);
+        five.pass(Duration.ofMillis(2500));
+        five.network.cut(new NodeId("n1"), N2);
+        five.pass(Duration.ofSeconds(1));
+        five.network.cut(new NodeId("n1"), new NodeId("n3"));
+
+        five.until(() -> five.nodes.stream().skip(1).anyMatch(node -> node.leads(0)));
+        assertThat(five.node(4).leads(0))
+                .as("the only node whose links all work")
+                .isTrue();
+    }
+
+    @Test
     void the_silence_before_a_relay_takes_over_does_not_slow_the_next_failover() {
         cluster.network.cut(N0, N2);
         cluster.pass(Duration.ofSeconds(2));
