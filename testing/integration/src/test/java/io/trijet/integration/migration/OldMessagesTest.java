@@ -4,14 +4,18 @@ package io.trijet.integration.migration;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.api.remoting.CallerIdentity;
 import io.trijet.integration.client.Clients;
 import io.trijet.integration.client.Received;
 import io.trijet.integration.cluster.Programs;
 import io.trijet.integration.cluster.SharedCluster;
 import io.trijet.integration.cluster.TestCluster;
+import io.trijet.protocol.Fields;
 import io.trijet.protocol.Permission;
+import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.name.Names;
 import io.trijet.tools.cli.Connections;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -71,6 +75,7 @@ final class OldMessagesTest {
     void the_plan_counts_the_first_delayed_message_of_a_level_and_the_first_transaction(OldVersion version)
             throws Exception {
         var old = old(version);
+        awaitStatistics(old);
         try (var clients = new Clients(old.nameServer())) {
             var tools = new TakeoverTools(old.nameServer(), SharedCluster.namesrv());
             old.createTopic(topic, 1);
@@ -86,6 +91,14 @@ final class OldMessagesTest {
                     .untilAsserted(() -> assertThat(tools.type("plan"))
                             .contains("1 pending, the last for up to the time of delay level 17", "1 are undecided"));
         }
+    }
+
+    /// RocketMQ fails this request until it has taken its first sample, a second after its start.
+    private static void awaitStatistics(OldCluster old) {
+        TestCluster.await("the old broker's statistics")
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .untilAsserted(() -> OldCluster.ask(
+                        old.broker(), CallerIdentity.ANONYMOUS, RequestCode.GET_BROKER_RUNTIME_INFO, Fields.NONE));
     }
 
     private static final class Undecided implements TransactionListener {
