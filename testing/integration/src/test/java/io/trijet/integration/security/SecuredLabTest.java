@@ -84,6 +84,7 @@ final class SecuredLabTest {
         }
     }
 
+    /// Few sends are in flight: beside other tests, the default of 128 would queue beyond the client's timeout.
     @Test
     void a_cluster_is_measured_with_users_and_tls() throws Exception {
         String report = run(program(
@@ -95,6 +96,8 @@ final class SecuredLabTest {
                 "--tls",
                 "--messages",
                 "500",
+                "--threads",
+                "4",
                 "--data",
                 directory.toString()));
         assertThat(report).contains("users and TLS").containsPattern("\\n +500 +0 +0 +0");
