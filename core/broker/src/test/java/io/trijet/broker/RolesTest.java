@@ -131,12 +131,7 @@ final class RolesTest {
     @Test
     void large_policies_are_described_only_within_the_memory_budget() {
         var admin = client(cluster, 0, ADMIN);
-        var sources = Collections.nCopies(2_000, "192.168.100.128/25");
-        var entry = AclInfo.entry("Topic:t", List.of("Pub"), sources, "Allow");
-        var policy = new AclInfo(new Acl("any", List.of(entry), List.of())).encode();
-        var roles = IntStream.range(0, 32).mapToObj(i -> "r" + i).toList();
-        for (var role : roles) admin.ask(RequestCode.AUTH_CREATE_ACL, Fields.of("subject", "Role:" + role), policy);
-        assertThat(give(String.join(",", roles)).code()).isZero();
+        giveLargeRoles(admin);
         var ann = Fields.of("subject", "User:ann");
         assertThat(admin.ask(RequestCode.AUTH_GET_ACL, ann).code()).isZero();
 
@@ -145,6 +140,30 @@ final class RolesTest {
 
         assertThat(admin.ask(RequestCode.AUTH_GET_ACL, ann).code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
         assertThat(admin.ask(RequestCode.AUTH_LIST_ACL, Fields.NONE).code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {RequestCode.AUTH_GET_ACL, RequestCode.AUTH_LIST_ACL})
+    void other_requests_are_served_while_large_policies_are_encoded(int code) {
+        var admin = client(cluster, 0, ADMIN);
+        giveLargeRoles(admin);
+
+        int policies = admin.send(code, Fields.of("subject", "User:ann"));
+        int query = admin.send(RequestCode.AUTH_LIST_USER, Fields.NONE);
+
+        assertThat(Json.write(Json.read(admin.await(policies).body()))).contains("\"role\":\"r31\"");
+        admin.await(query);
+        assertThat(admin.answered()).endsWith(query, policies);
+    }
+
+    /// Gives Ann more than 1 MiB of policies.
+    private void giveLargeRoles(TestClient admin) {
+        var sources = Collections.nCopies(2_000, "192.168.100.128/25");
+        var entry = AclInfo.entry("Topic:t", List.of("Pub"), sources, "Allow");
+        var policy = new AclInfo(new Acl("any", List.of(entry), List.of())).encode();
+        var roles = IntStream.range(0, 32).mapToObj(i -> "r" + i).toList();
+        for (var role : roles) admin.ask(RequestCode.AUTH_CREATE_ACL, Fields.of("subject", "Role:" + role), policy);
+        assertThat(give(String.join(",", roles)).code()).isZero();
     }
 
     private static List<JsonValue> listed(TestClient admin, Fields filter) {

@@ -24,7 +24,7 @@ import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +36,7 @@ final class TestClient implements SimulatedConnection.Client {
     private final TestCluster cluster;
     private final SimulatedConnection connection;
     private final BrokerNode broker;
-    private final Map<Integer, Frame> answers = new HashMap<>();
+    private final Map<Integer, Frame> answers = new LinkedHashMap<>();
     /// What the node asked or told without being asked.
     final List<Frame> pushes = new ArrayList<>();
     private ByteArrayOutputStream atServer = new ByteArrayOutputStream();
@@ -113,6 +113,11 @@ final class TestClient implements SimulatedConnection.Client {
         var answer = answers.get(number);
         if (answer == null) throw new AssertionError("no answer to " + number + ", closed=" + isClosed);
         return answer;
+    }
+
+    /// Returns the numbers of the requests in the order of their responses.
+    List<Integer> answered() {
+        return List.copyOf(answers.keySet());
     }
 
     boolean isAnswered(int number) {

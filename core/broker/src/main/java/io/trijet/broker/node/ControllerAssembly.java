@@ -8,6 +8,7 @@ import io.trijet.controller.access.SecretRotations;
 import io.trijet.controller.access.SuperUserRecovery;
 import io.trijet.controller.access.UserAdministration;
 import io.trijet.controller.catalog.CatalogDeletions;
+import io.trijet.controller.catalog.ListResponses;
 import io.trijet.controller.edit.EditHandler;
 import io.trijet.controller.edit.PendingDeletions;
 import io.trijet.controller.foreign.ForeignRegistration;
@@ -84,7 +85,7 @@ final class ControllerAssembly {
                         context,
                         new SecretRotations.Parts(
                                 leadership, machine, state.changes(), cluster.access(), level, router)),
-                new AclAdministration(state.catalog(), edits, responses),
+                new AclAdministration(state.catalog(), edits, new ListResponses(context)),
                 new SettingsAdministration(config, machine, edits, level),
                 new RetentionExchange(context, log(services), node.detector(), cluster.retention()),
                 new MemoryExchange(context, log(services), routes.leads(), cluster.memory()),

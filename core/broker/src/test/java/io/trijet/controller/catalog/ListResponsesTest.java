@@ -12,6 +12,7 @@ import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.ConsumeStats;
 import io.trijet.protocol.body.GroupConfigs;
+import io.trijet.protocol.body.KvTable;
 import io.trijet.protocol.body.TopicConfigs;
 import io.trijet.protocol.json.Json;
 import java.util.List;
@@ -32,7 +33,7 @@ final class ListResponsesTest {
     void other_requests_are_served_while_all_topics_are_listed() {
         create(RequestCode.UPDATE_AND_CREATE_TOPIC_LIST, "topicConfigList", "topicName");
 
-        var response = listTwiceBesideAQuery(RequestCode.GET_ALL_TOPIC_CONFIG);
+        var response = listTwiceBesideAQuery(RequestCode.GET_ALL_TOPIC_CONFIG, Fields.NONE);
 
         var all = TopicConfigs.fromJson(Json.read(response.body()));
         assertThat(all.topics())
@@ -45,13 +46,26 @@ final class ListResponsesTest {
     void other_requests_are_served_while_all_groups_are_listed() {
         create(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP_LIST, "groupConfigList", "groupName");
 
-        var response = listTwiceBesideAQuery(RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG);
+        var response = listTwiceBesideAQuery(RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG, Fields.NONE);
 
         var all = GroupConfigs.fromJson(Json.read(response.body()));
         assertThat(all.groups())
                 .filteredOn(group -> group.name().startsWith("n-"))
                 .hasSize(COUNT);
         assertThat(response.body().mismatch(all.encode())).isEqualTo(-1);
+    }
+
+    @Test
+    void other_requests_are_served_while_a_namespace_is_listed() {
+        var line = world.connect();
+        for (int i = 0; i < 200; i++) {
+            var entry = Fields.builder().add("namespace", "shop").add("key", i).add("value", "v".repeat(4_096));
+            world.ask(world.leader(), line, RequestCode.PUT_KV_CONFIG, entry.build());
+        }
+
+        var response = listTwiceBesideAQuery(RequestCode.GET_KVLIST_BY_NAMESPACE, Fields.of("namespace", "shop"));
+
+        assertThat(KvTable.fromJson(Json.read(response.body())).table()).hasSize(200);
     }
 
     @Test
@@ -197,10 +211,10 @@ final class ListResponsesTest {
                 .build();
     }
 
-    private Frame listTwiceBesideAQuery(int code) {
+    private Frame listTwiceBesideAQuery(int code, Fields fields) {
         var line = world.connect();
-        int first = world.post(world.leader(), line, code, Fields.NONE);
-        int second = world.post(world.leader(), line, code, Fields.NONE);
+        int first = world.post(world.leader(), line, code, fields);
+        int second = world.post(world.leader(), line, code, fields);
         int query = world.post(world.leader(), line, RequestCode.GET_BROKER_CONFIG, Fields.NONE);
         world.world.runFor(ConsumerWorld.SECOND);
         assertThat(line.answered()).containsExactly(query, first, second);

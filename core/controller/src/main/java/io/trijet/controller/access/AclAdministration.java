@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.controller.access;
 
+import io.trijet.controller.catalog.ListResponses;
+import io.trijet.controller.catalog.ListResponses.Draft;
 import io.trijet.controller.edit.EditHandler;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.UserRequest;
 import io.trijet.protocol.body.AclInfo;
 import io.trijet.protocol.edit.Edit;
 import io.trijet.shard.feature.Feature;
-import io.trijet.shard.request.BoundedResponses;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.state.AccessTable;
@@ -22,12 +23,12 @@ import java.util.function.Supplier;
 public final class AclAdministration implements Feature {
     private final Supplier<? extends Catalog> catalog;
     private final EditHandler edits;
-    private final BoundedResponses responses;
+    private final ListResponses lists;
 
-    public AclAdministration(Supplier<? extends Catalog> catalog, EditHandler edits, BoundedResponses responses) {
+    public AclAdministration(Supplier<? extends Catalog> catalog, EditHandler edits, ListResponses lists) {
         this.catalog = catalog;
         this.edits = edits;
-        this.responses = responses;
+        this.lists = lists;
     }
 
     @Override
@@ -53,15 +54,16 @@ public final class AclAdministration implements Feature {
     }
 
     private void describe(UserRequest.DescribeAcl request, Exchange exchange) {
-        var acl = table().acl(request.user());
-        var ofRoles = table().aclsOfRoles(request.user());
-        exchange.answer(
-                acl.isEmpty() && ofRoles.isEmpty()
-                        ? Response.ok()
-                        : responses.encode(new AclInfo(acl, ofRoles).toJson(), "query one role at a time"));
+        lists.respond(exchange, () -> {
+            var acl = table().acl(request.user());
+            var ofRoles = table().aclsOfRoles(request.user());
+            return acl.isEmpty() && ofRoles.isEmpty()
+                    ? Draft.of(Response.ok())
+                    : lists.bounded(new AclInfo(acl, ofRoles).toJson(), "query one role at a time");
+        });
     }
 
     private void list(UserRequest.ListAcls request, Exchange exchange) {
-        exchange.answer(new AclListing(table(), request).response(responses));
+        lists.respond(exchange, () -> new AclListing(table(), request).draft(lists));
     }
 }

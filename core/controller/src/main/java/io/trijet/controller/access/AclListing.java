@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.controller.access;
 
+import io.trijet.controller.catalog.ListResponses;
+import io.trijet.controller.catalog.ListResponses.Draft;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.UserRequest;
 import io.trijet.protocol.access.Acl;
 import io.trijet.protocol.access.PolicyEntry;
 import io.trijet.protocol.body.AclInfo;
 import io.trijet.protocol.json.JsonValue;
-import io.trijet.shard.request.BoundedResponses;
 import io.trijet.shard.state.AccessTable;
 import java.util.HashMap;
 import java.util.List;
@@ -29,14 +30,14 @@ final class AclListing {
         this.request = request;
     }
 
-    Response response(BoundedResponses responses) {
+    Draft draft(ListResponses lists) {
         var found = subjects().stream()
                 .map(subject -> new AclInfo(filter(table.acl(subject)), inherited(subject)))
                 .filter(info ->
                         !info.acl().isEmpty() || !info.ofRoles().stream().allMatch(Acl::isEmpty))
                 .toList();
-        if (found.isEmpty()) return Response.ok();
-        return responses.encode(JsonValue.Array.of(found, AclInfo::toJson), "filter it by subject or resource");
+        if (found.isEmpty()) return Draft.of(Response.ok());
+        return lists.bounded(JsonValue.Array.of(found, AclInfo::toJson), "filter it by subject or resource");
     }
 
     private Set<String> subjects() {

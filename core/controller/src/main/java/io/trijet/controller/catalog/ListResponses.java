@@ -7,29 +7,42 @@ import io.trijet.environment.Tunable;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.json.JsonValue;
 import io.trijet.protocol.json.StepwiseEncoder;
 import io.trijet.shard.ShardContext;
+import io.trijet.shard.request.BoundedResponses;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestMemory;
 import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Responds to requests for all topics or all groups, in steps: encoding a whole catalog at once can take longer than
-/// an election timeout.
+/// Responds to requests for long lists, such as all topics or policies, in steps: encoding one at once can take longer
+/// than an election timeout.
 ///
 /// Requests are served in order, so only one response is built at a time. Owned by the first shard's lane.
 public final class ListResponses {
     private static final Tunable VALUES_PER_STEP = new Tunable("ListResponses.VALUES_PER_STEP", 20_000, 640);
+    private static final int BYTES_PER_STEP = 256 << 10;
 
     /// A response whose body is not yet encoded.
-    public record Draft(Fields fields, StepwiseEncoder body) {}
+    public interface Draft {
+        /// Encodes the next part. Returns the response once it is complete.
+        Optional<Response> step();
+
+        /// Wraps a response that needs no encoding.
+        static Draft of(Response response) {
+            return () -> Optional.of(response);
+        }
+    }
 
     private record Waiting(Exchange exchange, Supplier<Draft> draft) {}
 
     private final ShardContext context;
     private final MemoryAccount share;
     private final RequestMemory memory;
+    private final BoundedResponses responses;
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
     /// The response being encoded for the first waiting request; null until encoding starts.
     private @Nullable Draft current;
@@ -38,6 +51,21 @@ public final class ListResponses {
         this.context = context;
         share = context.memory().open(MemoryShare.REQUESTS);
         memory = new RequestMemory(context.memory());
+        responses = new BoundedResponses(context);
+    }
+
+    /// Returns a draft of a body whose size the catalog's limits bound.
+    public Draft whole(Fields fields, JsonValue body) {
+        var encoder = new StepwiseEncoder(body);
+        return () -> encoder.writeValues(context.tuned(VALUES_PER_STEP))
+                ? Optional.of(Response.ok(fields, encoder.finish()))
+                : Optional.empty();
+    }
+
+    /// Returns a draft that ends in a rejection if the body is too large: see `BoundedResponses`.
+    public Draft bounded(JsonValue body, String remedy) {
+        var encoder = new StepwiseEncoder(body);
+        return () -> responses.encodeStep(encoder, BYTES_PER_STEP, remedy);
     }
 
     /// Queues a request, and calls `draft` when its turn comes. Rejects it as busy if it would have to wait and the
@@ -65,7 +93,6 @@ public final class ListResponses {
     private void encode(Waiting request) {
         var draft = current == null ? request.draft.get() : current;
         current = draft;
-        if (draft.body.writeValues(context.tuned(VALUES_PER_STEP)))
-            request.exchange.answer(Response.ok(draft.fields, draft.body.finish()));
+        draft.step().ifPresent(request.exchange::answer);
     }
 }

@@ -17,7 +17,6 @@ import io.trijet.protocol.body.GroupConfigs;
 import io.trijet.protocol.edit.BrokerSelection;
 import io.trijet.protocol.edit.ConfigPatch;
 import io.trijet.protocol.edit.Edit;
-import io.trijet.protocol.json.StepwiseEncoder;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.feature.Feature;
 import io.trijet.shard.request.Exchange;
@@ -111,7 +110,7 @@ public final class GroupAdministration implements Feature {
             var page = pages.page(scope, now, () -> scope.view(now).groups(), request.firstIndex(), request.pageSize());
             var body = new GroupConfigs(page.entries(), new DataVersion(0, 0, now.groupsVersion()));
             var fields = Fields.builder().add("totalGroupNum", page.total()).build();
-            return new ListResponses.Draft(fields, new StepwiseEncoder(body.toJson()));
+            return lists.whole(fields, body.toJson());
         });
     }
 

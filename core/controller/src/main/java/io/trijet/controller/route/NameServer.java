@@ -3,6 +3,8 @@ package io.trijet.controller.route;
 
 import io.trijet.cluster.config.Limit;
 import io.trijet.cluster.leader.ShardLeaders;
+import io.trijet.controller.catalog.ListResponses;
+import io.trijet.controller.catalog.ListResponses.Draft;
 import io.trijet.controller.foreign.ForeignBrokers;
 import io.trijet.dispatch.route.ClientAddresses;
 import io.trijet.dispatch.route.KnownLeaders;
@@ -73,6 +75,7 @@ public final class NameServer implements Feature {
     private final ForeignBrokers foreign;
     private final PendingRouteRequests held;
     private final BoundedResponses responses;
+    private final ListResponses lists;
 
     public NameServer(
             ShardContext context, StateMachine machine, StateProposals changes, ClusterTopics topics, Leaders leaders) {
@@ -85,6 +88,7 @@ public final class NameServer implements Feature {
         routes = new BrokerRoutes(context.config(), leaders.known, leaders.addresses, foreign);
         held = new PendingRouteRequests(context, leaders.leads, leaders.parked, routes);
         responses = new BoundedResponses(context);
+        lists = new ListResponses(context);
     }
 
     @Override
@@ -216,7 +220,7 @@ public final class NameServer implements Feature {
 
     private void getKeyValue(CatalogRequest.GetKeyValue request, Exchange exchange) {
         var value = machine.state().keyValues(request.namespace()).get(request.key());
-        if (value == null) rejectUnknown(request.namespace() + "/" + request.key(), exchange);
+        if (value == null) exchange.answer(unknown(request.namespace() + "/" + request.key()));
         else exchange.answer(Response.ok(Fields.of("value", value)));
     }
 
@@ -227,14 +231,16 @@ public final class NameServer implements Feature {
     }
 
     private void keyValues(CatalogRequest.KeyValuesOfNamespace request, Exchange exchange) {
-        var pairs = machine.state().keyValues(request.namespace());
-
-        if (pairs.isEmpty()) rejectUnknown(request.namespace(), exchange);
-        else exchange.answer(responses.encode(new KvTable(pairs).toJson(), "request single keys"));
+        lists.respond(exchange, () -> {
+            var pairs = machine.state().keyValues(request.namespace());
+            return pairs.isEmpty()
+                    ? Draft.of(unknown(request.namespace()))
+                    : lists.bounded(new KvTable(pairs).toJson(), "request single keys");
+        });
     }
 
-    private static void rejectUnknown(String what, Exchange exchange) {
-        exchange.reject(ResponseCode.QUERY_NOT_FOUND, "no key-value entry for " + what);
+    private static Response unknown(String what) {
+        return Response.reject(ResponseCode.QUERY_NOT_FOUND, "no key-value entry for " + what);
     }
 
     private void settings(Exchange exchange) {

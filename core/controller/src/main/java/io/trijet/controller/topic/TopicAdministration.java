@@ -16,7 +16,6 @@ import io.trijet.protocol.body.DataVersion;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.body.TopicConfigs;
 import io.trijet.protocol.edit.Edit;
-import io.trijet.protocol.json.StepwiseEncoder;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.feature.Feature;
 import io.trijet.shard.request.Exchange;
@@ -154,7 +153,7 @@ public final class TopicAdministration implements Feature {
             var page = pages.page(scope, catalog(), () -> cluster.all(scope), request.firstIndex(), request.pageSize());
             var body = new TopicConfigs(page.entries(), new DataVersion(topics.version(), 0, 0));
             var fields = Fields.builder().add("totalTopicNum", page.total()).build();
-            return new ListResponses.Draft(fields, new StepwiseEncoder(body.toJson()));
+            return lists.whole(fields, body.toJson());
         });
     }
 }

@@ -3,7 +3,6 @@ package io.trijet.protocol.json;
 
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayDeque;
-import java.util.Optional;
 import java.util.function.IntConsumer;
 
 /// Encodes a large JSON value in steps. The result equals `Json.writeBytes`.
@@ -29,11 +28,15 @@ public final class StepwiseEncoder {
         begin(body);
     }
 
-    /// Encodes the value at once. Gives up and returns empty when the text has grown beyond about `maxBytes`.
-    public static Optional<MemorySegment> encodeUpTo(JsonValue body, int maxBytes) {
-        var encoder = new StepwiseEncoder(body);
-        while (!encoder.writeValues(1)) if (encoder.writer.minBytes() > maxBytes) return Optional.empty();
-        return Optional.of(encoder.finish());
+    /// Writes until the whole text has grown beyond about `maxBytes`. Returns true once everything is written.
+    public boolean writeUpTo(long maxBytes) {
+        while (!writeValues(1)) if (minBytes() > maxBytes) return false;
+        return true;
+    }
+
+    /// Returns a lower bound on the size of the text so far.
+    public long minBytes() {
+        return writer.minBytes();
     }
 
     /// Writes at most `maxCount` members and elements, at any depth. Returns true once everything is written.

@@ -9,16 +9,20 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.json.JsonValue;
 import io.trijet.protocol.json.StepwiseEncoder;
 import io.trijet.shard.ShardContext;
+import java.util.Optional;
 
 /// Encodes responses whose size depends on what clients have stored or registered. Repetitions and escapes can make
 /// such a response larger than the heap, so encoding stops at the frame limit, or at the room in the share `REQUESTS`.
 ///
-/// Nothing is reserved, because the caller passes the response to its connection at once. Thread-safe.
+/// Nothing is reserved: each step checks the room again, and the caller passes the response to its connection at once.
+/// Thread-safe.
 public final class BoundedResponses {
     /// The size up to which a response is sent even if the share is full.
     private static final int ASSURED_BYTES = 1 << 20;
     /// The number of copies of a body that are on the heap at once.
     private static final int COPIES = 2;
+
+    private static final String TOO_LARGE = "the response exceeds frame-limit: ";
 
     private final MemoryBudget budget;
     private final int frameBytes;
@@ -33,17 +37,29 @@ public final class BoundedResponses {
 
     /// Returns a response with this body, or a rejection. `remedy` says how to get a smaller response.
     public Response encode(JsonValue body, String remedy) {
-        return encode(body, frameBytes, "the response exceeds frame-limit: " + remedy);
+        return encode(body, frameBytes, TOO_LARGE + remedy);
     }
 
     /// Returns a response with this body, or a rejection. `whenTooLarge` is the error message above `maxBytes`.
     public Response encode(JsonValue body, int maxBytes, String whenTooLarge) {
+        return encodeMore(new StepwiseEncoder(body), maxBytes, maxBytes, whenTooLarge)
+                .orElseThrow();
+    }
+
+    /// Like `encode`, but writes only about `stepBytes` more of the body. Returns empty if another step is needed.
+    public Optional<Response> encodeStep(StepwiseEncoder body, int stepBytes, String remedy) {
+        return encodeMore(body, stepBytes, frameBytes, TOO_LARGE + remedy);
+    }
+
+    private Optional<Response> encodeMore(StepwiseEncoder body, int stepBytes, int maxBytes, String whenTooLarge) {
         long freeBytes = budget.limitBytes(MemoryShare.REQUESTS) - budget.usedBytes(MemoryShare.REQUESTS);
-        long roomBytes = Math.max(ASSURED_BYTES, freeBytes / COPIES);
-        var encoded = StepwiseEncoder.encodeUpTo(body, (int) Math.min(roomBytes, maxBytes));
-        if (encoded.isPresent()) return Response.ok(encoded.get());
-        return roomBytes < maxBytes
-                ? Response.reject(ResponseCode.SYSTEM_BUSY, budget.reject(MemoryShare.REQUESTS))
-                : Response.reject(ResponseCode.SYSTEM_ERROR, whenTooLarge);
+        long allowedBytes = Math.min(maxBytes, Math.max(ASSURED_BYTES, freeBytes / COPIES));
+        if (body.writeUpTo(Math.min(allowedBytes, body.minBytes() + stepBytes)))
+            return Optional.of(Response.ok(body.finish()));
+        if (body.minBytes() <= allowedBytes) return Optional.empty();
+        return Optional.of(
+                allowedBytes < maxBytes
+                        ? Response.reject(ResponseCode.SYSTEM_BUSY, budget.reject(MemoryShare.REQUESTS))
+                        : Response.reject(ResponseCode.SYSTEM_ERROR, whenTooLarge));
     }
 }
