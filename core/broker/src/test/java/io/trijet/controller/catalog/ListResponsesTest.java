@@ -57,15 +57,35 @@ final class ListResponsesTest {
 
     @Test
     void other_requests_are_served_while_a_namespace_is_listed() {
+        fillNamespace();
+
+        var response = listTwiceBesideAQuery(RequestCode.GET_KVLIST_BY_NAMESPACE, Fields.of("namespace", "shop"));
+
+        assertThat(KvTable.fromJson(Json.read(response.body())).table()).hasSize(200);
+    }
+
+    @Test
+    void a_namespace_is_counted_in_the_budget_while_it_is_encoded() {
+        fillNamespace();
+        var leader = world.leader();
+        var budget = leader.machine.environment().memory();
+        var line = world.connect();
+
+        int list = world.post(leader, line, RequestCode.GET_KVLIST_BY_NAMESPACE, Fields.of("namespace", "shop"));
+        leader.lane()
+                .post(() -> assertThat(budget.usedBytes(MemoryShare.REQUESTS)).isGreaterThan(256 << 10));
+        world.settle();
+
+        assertThat(line.answer(list).orElseThrow().code()).isEqualTo(ResponseCode.SUCCESS);
+        assertThat(budget.usedBytes(MemoryShare.REQUESTS)).isZero();
+    }
+
+    private void fillNamespace() {
         var line = world.connect();
         for (int i = 0; i < 200; i++) {
             var entry = Fields.builder().add("namespace", "shop").add("key", i).add("value", "v".repeat(4_096));
             world.ask(world.leader(), line, RequestCode.PUT_KV_CONFIG, entry.build());
         }
-
-        var response = listTwiceBesideAQuery(RequestCode.GET_KVLIST_BY_NAMESPACE, Fields.of("namespace", "shop"));
-
-        assertThat(KvTable.fromJson(Json.read(response.body())).table()).hasSize(200);
     }
 
     @Test

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// Requests are served in order, so only one response is built at a time. Owned by the first shard's lane.
 public final class ListResponses {
     private static final Tunable VALUES_PER_STEP = new Tunable("ListResponses.VALUES_PER_STEP", 20_000, 640);
-    private static final int BYTES_PER_STEP = 256 << 10;
+    private static final Tunable BYTES_PER_STEP = new Tunable("ListResponses.BYTES_PER_STEP", 256 << 10, 64);
 
     /// A response whose body is not yet encoded.
     public interface Draft {
@@ -65,7 +65,13 @@ public final class ListResponses {
     /// Returns a draft that ends in a rejection if the body is too large: see `BoundedResponses`.
     public Draft bounded(JsonValue body, String remedy) {
         var encoder = new StepwiseEncoder(body);
-        return () -> responses.encodeStep(encoder, BYTES_PER_STEP, remedy);
+        return () -> {
+            // The text is charged only between steps, so that it does not reduce its own room.
+            share.set(0);
+            var response = responses.encodeStep(encoder, context.tuned(BYTES_PER_STEP), remedy);
+            if (response.isEmpty()) share.set(encoder.minBytes());
+            return response;
+        };
     }
 
     /// Queues a request, and calls `draft` when its turn comes. Rejects it as busy if it would have to wait and the

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /// Deletion of topics and consumer groups with all their state: `CatalogDeletions` in the first shard,
-/// `DeletedStateCleaner` in the others. `PagedList` lists topics and groups page by page. Imports no handler; the topic
-/// and group handlers import this package.
+/// `DeletedStateCleaner` in the others. `PagedList` lists topics and groups page by page, and `ListResponses`
+/// encodes long lists in steps. Imports no handler; the handlers import this package.
 @NullMarked
 package io.trijet.controller.catalog;
 

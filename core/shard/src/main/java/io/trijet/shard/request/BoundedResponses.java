@@ -14,7 +14,7 @@ import java.util.Optional;
 /// Encodes responses whose size depends on what clients have stored or registered. Repetitions and escapes can make
 /// such a response larger than the heap, so encoding stops at the frame limit, or at the room in the share `REQUESTS`.
 ///
-/// Nothing is reserved: each step checks the room again, and the caller passes the response to its connection at once.
+/// Nothing is reserved: the caller passes a response to its connection at once, and charges an incomplete body itself.
 /// Thread-safe.
 public final class BoundedResponses {
     /// The size up to which a response is sent even if the share is full.
