@@ -662,10 +662,12 @@ class ListenerTest {
             var socket = connect();
             socket.getOutputStream().write(requests.array(), 0, requests.position());
             assertThat(received.take()).isEqualTo("request 1");
+            // Once a later client has been served, the first no longer waits for its turn, only behind its response.
+            connect().getOutputStream().write(request(10, 0, 4, "x", 0));
+            assertThat(received.take()).isEqualTo("request 4");
 
             socket.close();
 
-            // Request 2 is handled too if its turn comes between the failed write and the close event.
             Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> received.contains("request 3"));
         }
     }
