@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
+import io.trijet.environment.MemoryShare;
 import io.trijet.environment.NodeId;
 import io.trijet.grpc.wire.Message;
 import io.trijet.grpc.wire.NotifyClientTerminationRequest;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -101,13 +103,29 @@ final class GrpcDrill {
                 TIMEOUT_NANOS,
                 () -> consumers.values().stream().allMatch(GrpcConsumer::hasStarted));
         producer.send(List.of(GrpcProducer.message(TOPIC, "drill", _ -> {})), () -> {});
-        demands.await("the consumers of the drill get their message", TIMEOUT_NANOS, () -> held.size() == fates.size());
+        if (!awaitFirstSend("the consumers of the drill get their message", () -> held.size() == fates.size())) return;
         // The consumers' next receive requests confirm that the message has arrived.
         world.runFor(RunPlan.SECOND);
         consumers.forEach(this::applyFate);
         long began = world.nanos();
         world.runFor((Fate.FROZEN.toSeconds + 5) * RunPlan.SECOND);
         consumers.forEach((fate, consumer) -> checkRedelivery(fate, consumer, began));
+    }
+
+    /// Waits for the effect of a send to new queues. Returns false if a small heap has no room for them: about 150
+    /// queues and their kept files can fill it.
+    private boolean awaitFirstSend(String what, BooleanSupplier isDone) {
+        boolean mayBeFull = cluster.plan().faults().contains(Fault.SMALL_HEAPS);
+        long before = rejectedQueueCount();
+        demands.await(what, TIMEOUT_NANOS, () -> isDone.getAsBoolean() || (mayBeFull && rejectedQueueCount() > before));
+        return isDone.getAsBoolean();
+    }
+
+    private long rejectedQueueCount() {
+        return cluster.members().stream()
+                .filter(member -> member.machine().isUp())
+                .mapToLong(member -> member.machine().environment().memory().rejectionCount(MemoryShare.INDEXES))
+                .sum();
     }
 
     private void create() {
@@ -160,7 +178,7 @@ final class GrpcDrill {
                 messages,
                 () -> messages.forEach(
                         message -> open.add(message.getSystemProperties().getMessageId())));
-        demands.await("messages with priorities are stored", TIMEOUT_NANOS, () -> !open.isEmpty());
+        if (!awaitFirstSend("messages with priorities are stored", () -> !open.isEmpty())) return;
         new GrpcConsumer(
                         client("urgent"),
                         new GrpcConsumer.Source(URGENT, URGENT, true),
