@@ -135,6 +135,7 @@ final class SimulatedLoad {
                 FINISH_NANOS,
                 pops::areDone,
                 () -> isThrottled ? pops.distinctMessages() : 0);
+        pops.awaitDeadLetters();
         long now = world.nanos();
         // The consumers' offsets may include messages that were lost.
         if (plan.faults().contains(Fault.LOST_MAJORITY))

@@ -28,6 +28,8 @@ final class SimulatedPops {
     /// The largest tolerated error of a leader's clock. With a larger one, a message may still be invisible when
     /// the consumers finish.
     private static final long MAX_CLOCK_ERROR_MILLIS = 100;
+    /// The broker's longest pause after a rejected dead letter, plus time for the next attempt.
+    private static final int DEAD_LETTER_SECONDS = 610;
 
     private final SimulatedCluster cluster;
     private final ClientHistory history;
@@ -91,6 +93,21 @@ final class SimulatedPops {
     boolean areDone() {
         return consumers.stream().allMatch(each -> each.isDone() || (!isTimeKnown() && each.isHeldAtLimit()))
                 && absent.map(AbsentGroup::isDone).orElse(true);
+    }
+
+    /// Keeps the consumers running while messages wait to be dead-lettered. The broker pauses after a rejected
+    /// copy, which consumers cannot see. `check` reports any message that is left after the longest pause.
+    void awaitDeadLetters() {
+        if (operator.isEmpty() || !isTimeKnown()) return;
+        for (int second = 0; second < DEAD_LETTER_SECONDS && hasUnacknowledged(PopGroup.IMPATIENT); second++)
+            cluster.world().runFor(RunPlan.SECOND);
+    }
+
+    private boolean hasUnacknowledged(PopGroup group) {
+        return cluster.shards().stream()
+                .flatMap(name -> SimulatedCluster.shard(cluster.members().getFirst(), name).stream())
+                .anyMatch(
+                        shard -> !shard.state().deliveriesOf(group.groupName()).isEmpty());
     }
 
     /// Returns the sum of the distinct messages that each consumer has received since `finish`.
