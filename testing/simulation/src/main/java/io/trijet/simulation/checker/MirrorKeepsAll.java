@@ -24,6 +24,8 @@ public final class MirrorKeepsAll {
     private final Consumer<Violation> violated;
     private final Map<String, MirrorHistory.Stored> originals = new LinkedHashMap<>();
     private final Map<String, MirrorHistory.Stored> firstCopies = new HashMap<>();
+    /// The time of each message's earliest copy. After a remapping, that may not be the first in queue order.
+    private final Map<String, Long> copiedMillis = new HashMap<>();
 
     public MirrorKeepsAll(String site, MirrorHistory history, Consumer<Violation> violated) {
         this.site = site;
@@ -40,6 +42,7 @@ public final class MirrorKeepsAll {
         long again = 0;
         for (var message : there)
             if (history.isFrom(site, message.id()) && firstCopies.putIfAbsent(message.id(), message) != null) again++;
+        for (var message : there) copiedMillis.merge(message.id(), message.storedMillis(), Math::min);
         checkCopies();
         var acknowledged =
                 history.sent().stream().filter(sent -> sent.site().equals(site)).toList();
@@ -99,10 +102,7 @@ public final class MirrorKeepsAll {
             List<MirrorHistory.Sent> acknowledged, long beforeMillis, long atMillis) {
         return acknowledged.stream()
                 .filter(sent -> sent.acknowledgedMillis() < beforeMillis)
-                .filter(sent -> {
-                    var copy = firstCopies.get(sent.id());
-                    return copy == null || copy.storedMillis() > atMillis + SLACK_MILLIS;
-                })
+                .filter(sent -> copiedMillis.getOrDefault(sent.id(), Long.MAX_VALUE) > atMillis + SLACK_MILLIS)
                 .map(sent -> Objects.requireNonNull(originals.get(sent.id())));
     }
 

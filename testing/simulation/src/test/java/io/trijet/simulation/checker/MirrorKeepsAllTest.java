@@ -30,6 +30,19 @@ final class MirrorKeepsAllTest {
         assertThat(failedChecks(copies)).containsExactly(ORDER);
     }
 
+    @Test
+    void a_message_waits_until_its_earliest_copy_in_any_queue() {
+        var queue = new QueueId("broker-a", "orders", 0);
+        var late = new MirrorHistory.Stored(queue, 0, "first", "first", 9_000);
+        history.add(new MirrorHistory.Sent("A", "first", 0));
+        history.add(new MirrorHistory.Reported("A", queue, 1_000, 1_000, 0, 0));
+
+        assertThat(failedChecks(List.of(late, stored(0, 1, "second"))))
+                .containsExactly("a mirror's lag is never below the true one");
+        assertThat(failedChecks(List.of(late, stored(0, 1, "second"), stored(1, 0, "first"))))
+                .isEmpty();
+    }
+
     private List<String> failedChecks(List<MirrorHistory.Stored> copies) {
         var originals = List.of(stored(0, 0, "first"), stored(0, 1, "second"));
         for (var original : originals) history.sending("A", original.id());
