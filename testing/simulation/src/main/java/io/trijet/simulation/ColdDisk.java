@@ -5,6 +5,7 @@ import io.trijet.simulation.checker.Violation;
 import io.trijet.world.SimulatedNode;
 import io.trijet.world.SimulatedPageCache;
 import io.trijet.world.World;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -13,6 +14,7 @@ import java.util.random.RandomGenerator;
 final class ColdDisk {
     private static final String CHECK = "no event loop waits for a disk";
     private static final int MAX_FRAMES = 20;
+    private static final long FASTEST_READ_NANOS = 100_000;
 
     private final World world;
     private final SimulatedPageCache cache;
@@ -28,7 +30,7 @@ final class ColdDisk {
         cache = machine.disk().pageCache();
         chance = world.random("cold disk of " + machine.id());
         // From a local SSD at 0.1 ms to a network disk at 6.4 ms.
-        readNanos = 100_000L << chance.nextInt(7);
+        readNanos = FASTEST_READ_NANOS << chance.nextInt(7);
         // Most pages must stay long enough for a reader to finish its dependent reads.
         maxIntervalNanos = 200 * readNanos + ((50 * RunPlan.MILLI) << chance.nextInt(5));
         cache.whenLaneBlocked(what -> violated.accept(
@@ -38,6 +40,13 @@ final class ColdDisk {
     void start() {
         cache.coldReadTakes(readNanos);
         evict();
+    }
+
+    /// Gives the machine the fastest cold disk if the run has small sizes; evictions and the check continue. Without
+    /// read-ahead the slowest disk delivers 80 KB/s, less than the producers send, so no node could catch up.
+    static void repair(SimulatedNode machine, Set<Fault> faults) {
+        if (faults.contains(Fault.COLD_DISK) && faults.contains(Fault.SMALL_SIZES))
+            machine.disk().pageCache().coldReadTakes(FASTEST_READ_NANOS);
     }
 
     private void evict() {

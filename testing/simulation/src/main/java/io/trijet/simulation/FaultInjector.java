@@ -99,6 +99,7 @@ final class FaultInjector {
         for (var member : cluster.members()) {
             member.machine().disk().faults().clear();
             member.machine().disk().restoreFreeSpace();
+            ColdDisk.repair(member.machine(), cluster.plan().faults());
             member.machine().resume();
             member.release();
             member.start();
