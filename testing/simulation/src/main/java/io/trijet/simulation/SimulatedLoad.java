@@ -119,13 +119,14 @@ final class SimulatedLoad {
         awaitIdle("transactions finish", transactions);
         // Leaders scan for pending transactions once a second.
         if (!transactions.isEmpty()) world.runFor(2 * RunPlan.SECOND);
-        // With room for one append and one waiting decision, each round of checks decides only one transaction.
         boolean isThrottled = plan.faults().contains(Fault.LOW_LIMITS);
+        // If only one decision can wait for an append or a cold read, each round of checks decides one transaction.
+        boolean decidesSlowly = isThrottled || plan.faults().containsAll(List.of(Fault.SMALL_SIZES, Fault.COLD_DISK));
         demands.await(
                 "every transaction is decided",
                 FINISH_NANOS,
                 convergence::nothingIsPending,
-                () -> isThrottled ? -convergence.pendingTransactions() : 0);
+                () -> decidesSlowly ? -convergence.pendingTransactions() : 0);
 
         pops.finish();
         if (!delayed.isEmpty()) world.runUntil(deliveredNanos);

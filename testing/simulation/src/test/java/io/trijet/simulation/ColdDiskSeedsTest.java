@@ -8,12 +8,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Seeds in which a node reads its log from a slow, cold disk one page at a time.
+/// Seeds in which a cold disk and a tiny size together make a node very slow.
 final class ColdDiskSeedsTest {
     @ParameterizedTest
     @Tag("long")
-    @CsvSource({"1102834, Indexer.READ_AHEAD_BYTES", "1102028, RecordScan.WINDOW_BYTES"})
-    void a_node_without_read_ahead_catches_up_once_the_faults_end(long seed, String reducedSize) {
+    @CsvSource({
+        "1102834, Indexer.READ_AHEAD_BYTES",
+        "1102028, RecordScan.WINDOW_BYTES",
+        "1302333, EndTransactionHandler.MAX_WAITING"
+    })
+    void the_node_catches_up_once_the_faults_end(long seed, String reducedSize) {
         var result = SimulationRun.of(seed, RunOptions.of(Optional.empty(), Main.FAULT_SECONDS * RunPlan.SECOND));
 
         assertThat(result.plan().faults()).contains(Fault.COLD_DISK);
