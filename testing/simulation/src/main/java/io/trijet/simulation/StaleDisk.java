@@ -3,6 +3,7 @@ package io.trijet.simulation;
 
 import io.trijet.environment.NodeId;
 import io.trijet.replication.MemberHealth;
+import io.trijet.replication.ReplicationMode;
 import io.trijet.world.DiskSnapshot;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +86,7 @@ final class StaleDisk {
     private void restore(Runnable down) {
         injector.releaseRollback();
         boolean isAnyLost = injector.isAnyCorrupted()
+                || mayAnotherBeIncomplete()
                 || (cluster.members().stream().anyMatch(SimulatedMember::wasWiped) && !cluster.isHealthy());
         if (injector.isStopped() || isAnyLost) return;
         cluster.situations().met(Situation.OLDER_COPY_RESTORED);
@@ -94,6 +96,15 @@ final class StaleDisk {
         if (member.machine().isUp()) member.machine().kill();
         member.restore(copy);
         down.run();
+    }
+
+    /// Returns true if, in `sync`, another member runs but does not serve, as while it installs a snapshot. With two
+    /// incomplete members, `promote` cannot rule out a loss, and is rejected.
+    private boolean mayAnotherBeIncomplete() {
+        return cluster.plan().mode() == ReplicationMode.SYNC
+                && others().stream()
+                        .flatMap(other -> other.broker().stream())
+                        .anyMatch(broker -> !broker.view().serving());
     }
 
     /// Returns a condition that holds once the member has passed the current safe end of every shard. Until then
