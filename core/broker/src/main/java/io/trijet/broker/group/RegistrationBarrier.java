@@ -7,6 +7,9 @@ import io.trijet.shard.ShardContext;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.PendingRequestLimit;
 import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 
 /// Delays responses until the clients registered on other nodes are known, because consumers missing from a member list
 /// give up their queues. Applies only in modes with automatic failover, where a node receives queries as soon as it has
@@ -17,10 +20,14 @@ import java.time.Duration;
 public final class RegistrationBarrier {
     private static final long POLL_NANOS = Duration.ofMillis(50).toNanos();
 
+    private record Delayed(Exchange exchange, Runnable answer) {}
+
     private final ShardContext context;
     private final SharedMemberships memberships;
     private final PendingRequestLimit parked;
     private final long timeoutNanos;
+    private final Set<Delayed> delayed = new LinkedHashSet<>();
+    private boolean isDraining;
 
     public RegistrationBarrier(ShardContext context, SharedMemberships memberships, PendingRequestLimit parked) {
         this.context = context;
@@ -36,16 +43,31 @@ public final class RegistrationBarrier {
 
     /// Runs `answer` now, or once the other nodes have reported. Runs it now if no more requests can be parked.
     public void whenKnown(Exchange exchange, Runnable answer) {
-        if (!areMissing() || !parked.tryAcquire(0)) answer.run();
-        else poll(exchange, answer, context.clock().nanos() + timeoutNanos);
-    }
-
-    private void poll(Exchange exchange, Runnable answer, long deadlineNanos) {
-        if (areMissing() && context.clock().nanos() - deadlineNanos < 0) {
-            context.after(POLL_NANOS, () -> poll(exchange, answer, deadlineNanos));
+        if (isDraining || !areMissing() || !parked.tryAcquire(0)) {
+            answer.run();
             return;
         }
+        var request = new Delayed(exchange, answer);
+        delayed.add(request);
+        poll(request, context.clock().nanos() + timeoutNanos);
+    }
+
+    /// Runs all delayed answers now, and delays no further ones. An answer that reads the log must not run after the
+    /// shard has closed.
+    public void drain() {
+        isDraining = true;
+        List.copyOf(delayed).forEach(this::release);
+    }
+
+    private void poll(Delayed request, long deadlineNanos) {
+        if (!isDraining && areMissing() && context.clock().nanos() - deadlineNanos < 0)
+            context.after(POLL_NANOS, () -> poll(request, deadlineNanos));
+        else release(request);
+    }
+
+    private void release(Delayed request) {
+        if (!delayed.remove(request)) return;
         parked.release(0);
-        if (!exchange.isAnswered()) exchange.guard(answer);
+        if (!request.exchange.isAnswered()) request.exchange.guard(request.answer);
     }
 }

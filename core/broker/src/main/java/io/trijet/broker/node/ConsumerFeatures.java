@@ -58,8 +58,6 @@ final class ConsumerFeatures {
         var drops = dropRecorder(services);
         services.state().machine().countDropsWith(drops::withDrops);
         var memberships = node.clients().memberships();
-        var peers =
-                new RegistrationBarrier(context, memberships, node.requests().parked());
         var resets = new OffsetResets(
                 context,
                 services.state().machine(),
@@ -68,7 +66,7 @@ final class ConsumerFeatures {
                 memberships,
                 groups);
         var features = new ArrayList<Feature>();
-        if (context.isFirst()) features.addAll(ofMembers(services, groups, peers));
+        if (context.isFirst()) features.addAll(ofMembers(services, groups));
         features.add(groupProgress(services, groups, offsets));
         features.add(accountQueries(services, offsets, resets));
         features.add(expirySweep(services, drops));
@@ -101,7 +99,7 @@ final class ConsumerFeatures {
                         offsets,
                         stale,
                         resets,
-                        peers,
+                        registrationBarrier(services),
                         drops,
                         pops::pulled)));
         features.add(sendBackHandler(services, groups, sends));
@@ -112,11 +110,20 @@ final class ConsumerFeatures {
         return features;
     }
 
+    /// Creates a barrier. Pulls have their own, because only they are answered early at a shutdown.
+    private static RegistrationBarrier registrationBarrier(ShardServices services) {
+        var node = services.node();
+        return new RegistrationBarrier(
+                services.context(),
+                node.clients().memberships(),
+                node.requests().parked());
+    }
+
     /// Creates the features that track this node's clients and those of other nodes. They exist once per node, on
     /// the first shard's lane.
-    private static List<Feature> ofMembers(
-            ShardServices services, SubscriptionGroups groups, RegistrationBarrier peers) {
+    private static List<Feature> ofMembers(ShardServices services, SubscriptionGroups groups) {
         var context = services.context();
+        var peers = registrationBarrier(services);
         var config = context.config();
         var node = services.node();
         var state = services.state();

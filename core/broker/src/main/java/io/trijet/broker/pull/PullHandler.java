@@ -168,6 +168,7 @@ public final class PullHandler implements Feature {
 
     @Override
     public void draining() {
+        peers.drain();
         polls.drain();
         loading.drain();
     }
