@@ -152,6 +152,39 @@ final class PromotionTest {
     }
 
     @Test
+    void a_rejection_tells_incomplete_members_from_silent_ones() {
+        var cluster = ReplicatedShard.running(3, ReplicationMode.SYNC, 3);
+        cluster.sendSafely(0, 2);
+        cluster.awaitInSync(0);
+        for (int lost : new int[] {0, 2}) {
+            cluster.member(lost).node.cutPower();
+            cluster.member(lost).wipe();
+        }
+        cluster.member(0).start();
+        cluster.run(SECOND);
+        assertThat(cluster.promote(1, false))
+                .isInstanceOfSatisfying(
+                        PromoteOutcome.Rejected.class,
+                        rejected -> assertThat(rejected.why())
+                                .startsWith("no response from n2, and n0 may have incomplete data")
+                                .contains("Start n2 and promote again"));
+
+        cluster.member(2).start();
+        cluster.run(SECOND);
+        assertThat(cluster.promote(1, false))
+                .isInstanceOfSatisfying(
+                        PromoteOutcome.Rejected.class,
+                        rejected -> assertThat(rejected.why())
+                                .startsWith("n0 and n2 may have incomplete data")
+                                .contains("--accept-data-loss")
+                                .doesNotContain("Start"));
+
+        assertThat(cluster.promote(1, true)).isInstanceOf(PromoteOutcome.Promoted.class);
+        cluster.sendSafely(1, 1);
+        cluster.assertNothingLost(1);
+    }
+
+    @Test
     void accepted_data_loss_is_counted_when_the_old_leader_comes_back() {
         var cluster = ReplicatedShard.running(4, ReplicationMode.SYNC, 3);
         cluster.network.cut(cluster.member(0).id(), cluster.member(1).id());

@@ -68,7 +68,8 @@ final class RulesTest {
         var absent = missing.isBlank()
                 ? List.<NodeId>of()
                 : Arrays.stream(missing.split(" ", -1)).map(NodeId::new).toList();
-        var facts = new PromotionRule.Facts(mode, cause, Math.max(2, absent.size()), absent, isLeaderHere, isOver);
+        var facts =
+                new PromotionRule.Facts(mode, cause, Math.max(2, absent.size()), absent, absent, isLeaderHere, isOver);
         var decided = switch (PromotionRule.decide(facts)) {
             case Decision.Wait _ -> "wait";
             case Decision.Reject _ -> "refuse";

@@ -27,12 +27,20 @@ public final class PromotionRule {
     ///
     /// - `others`: the number of other members.
     /// - `missing`: the members that did not respond or may have lost data, which can include this member.
+    /// - `silent`: those of `missing` that did not respond.
     /// - `isLeaderHere`: true if the leader of the highest known term is this member or has responded.
     /// - `isOver`: true once every member has responded or is DOWN, or the timeout has expired.
     public record Facts(
-            ReplicationMode mode, Cause cause, int others, List<NodeId> missing, boolean isLeaderHere, boolean isOver) {
+            ReplicationMode mode,
+            Cause cause,
+            int others,
+            List<NodeId> missing,
+            List<NodeId> silent,
+            boolean isLeaderHere,
+            boolean isOver) {
         public Facts {
             missing = List.copyOf(missing);
+            silent = List.copyOf(silent);
         }
 
         private boolean isAlone() {
@@ -60,9 +68,23 @@ public final class PromotionRule {
         if (isComplete) return new Decision.Go(false, false);
         if (facts.mode() != ReplicationMode.SYNC) return new Decision.Go(true, false);
         if (facts.cause() == Cause.OPERATOR_ACCEPTING_LOSS) return new Decision.Go(true, true);
-        return new Decision.Reject("no response from " + names(facts.missing())
-                + ": acknowledged messages that only they have would be lost. Start one of them and promote"
-                + " again. Only if they are permanently lost: --accept-data-loss discards what only they have");
+        return new Decision.Reject(rejection(facts));
+    }
+
+    private static String rejection(Facts facts) {
+        var silent = facts.silent();
+        var incomplete =
+                facts.missing().stream().filter(node -> !silent.contains(node)).toList();
+        String noResponse = "no response from " + names(silent);
+        if (incomplete.isEmpty())
+            return noResponse
+                    + ": acknowledged messages that only they have would be lost. Start one of them and promote"
+                    + " again. Only if they are permanently lost: --accept-data-loss discards what only they have";
+        String risk = names(incomplete) + " may have incomplete data, so acknowledged messages could be lost. ";
+        String lastResort = ": --accept-data-loss discards what only these nodes have";
+        if (silent.isEmpty()) return risk + "Promote again once they have recovered. Only if they cannot" + lastResort;
+        return noResponse + ", and " + risk + "Start " + names(silent)
+                + " and promote again. Only if that is impossible" + lastResort;
     }
 
     private static String names(List<NodeId> nodes) {

@@ -184,7 +184,7 @@ public final class TermTakeover implements ReplicaRole {
             else isLeaderHere |= known > 0 && isLastLeader(hello, known);
         }
         boolean isOver = isOver(answered.sequencedKeySet(), deadlineNanos);
-        switch (decide(missing, isLeaderHere, isOver)) {
+        switch (decide(missing, answered.keySet(), isLeaderHere, isOver)) {
             case Decision.Wait _ -> {}
             case Decision.Go _ -> requestPromises(known);
             case Decision.Reject(var why) -> reject(why);
@@ -236,7 +236,7 @@ public final class TermTakeover implements ReplicaRole {
         }
         boolean isOver = isOver(answers.sequencedKeySet(), deadlineNanos);
         boolean isLeaderHere = isLeaderAmong(answers, ask.from());
-        switch (decide(missing, isLeaderHere, isOver)) {
+        switch (decide(missing, answers.keySet(), isLeaderHere, isOver)) {
             case Decision.Wait _ -> {}
             case Decision.Go go -> fetch(ask.term(), answers, go);
             case Decision.Reject(var why) -> reject(why);
@@ -245,11 +245,13 @@ public final class TermTakeover implements ReplicaRole {
 
     /// Applies the promotion rule. If this member has lost data, it counts as missing too, because the missing
     /// members may have the only other copy.
-    private Decision decide(List<NodeId> missingOthers, boolean isLeaderHere, boolean isOver) {
+    private Decision decide(
+            List<NodeId> missingOthers, Collection<NodeId> responders, boolean isLeaderHere, boolean isOver) {
         var missing = new ArrayList<>(missingOthers);
         if (!missing.isEmpty() && !parts.store().remembered().isConfirmed()) missing.add(membership.self());
         int others = membership.others().size();
-        return PromotionRule.decide(new PromotionRule.Facts(mode, cause, others, missing, isLeaderHere, isOver));
+        return PromotionRule.decide(
+                new PromotionRule.Facts(mode, cause, others, missing, missing(responders), isLeaderHere, isOver));
     }
 
     /// A leader counts only if its log reaches its term. It saves the term before its log is fsynced, so a power
