@@ -4,8 +4,9 @@ package io.trijet.broker.group;
 import io.trijet.cluster.config.Limit;
 import io.trijet.dispatch.client.SharedMemberships;
 import io.trijet.shard.ShardContext;
+import io.trijet.shard.request.ArrivedRequest;
 import io.trijet.shard.request.Exchange;
-import io.trijet.shard.request.PendingRequestLimit;
+import io.trijet.shard.request.RequestRoom;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,19 +21,19 @@ import java.util.Set;
 public final class RegistrationBarrier {
     private static final long POLL_NANOS = Duration.ofMillis(50).toNanos();
 
-    private record Delayed(Exchange exchange, Runnable answer) {}
+    private record Delayed(Exchange exchange, ArrivedRequest charged, Runnable answer) {}
 
     private final ShardContext context;
     private final SharedMemberships memberships;
-    private final PendingRequestLimit parked;
+    private final RequestRoom room;
     private final long timeoutNanos;
     private final Set<Delayed> delayed = new LinkedHashSet<>();
     private boolean isDraining;
 
-    public RegistrationBarrier(ShardContext context, SharedMemberships memberships, PendingRequestLimit parked) {
+    public RegistrationBarrier(ShardContext context, SharedMemberships memberships, RequestRoom room) {
         this.context = context;
         this.memberships = memberships;
-        this.parked = parked;
+        this.room = room;
         timeoutNanos = context.config().limits().get(Limit.SEND_PARKING);
     }
 
@@ -43,11 +44,11 @@ public final class RegistrationBarrier {
 
     /// Runs `answer` now, or once the other nodes have reported. Runs it now if no more requests can be parked.
     public void whenKnown(Exchange exchange, Runnable answer) {
-        if (isDraining || !areMissing() || !parked.tryAcquire(0)) {
+        if (isDraining || !areMissing() || !tryAcquire(exchange.request())) {
             answer.run();
             return;
         }
-        var request = new Delayed(exchange, answer);
+        var request = new Delayed(exchange, exchange.request(), answer);
         delayed.add(request);
         poll(request, context.clock().nanos() + timeoutNanos);
     }
@@ -59,6 +60,10 @@ public final class RegistrationBarrier {
         List.copyOf(delayed).forEach(this::release);
     }
 
+    private boolean tryAcquire(ArrivedRequest request) {
+        return room.tryAcquire(request, request.body().byteSize()).isEmpty();
+    }
+
     private void poll(Delayed request, long deadlineNanos) {
         if (!isDraining && areMissing() && context.clock().nanos() - deadlineNanos < 0)
             context.after(POLL_NANOS, () -> poll(request, deadlineNanos));
@@ -67,7 +72,7 @@ public final class RegistrationBarrier {
 
     private void release(Delayed request) {
         if (!delayed.remove(request)) return;
-        parked.release(0);
+        room.release(request.charged, request.charged.body().byteSize());
         if (!request.exchange.isAnswered()) request.exchange.guard(request.answer);
     }
 }

@@ -116,7 +116,7 @@ final class ConsumerFeatures {
         return new RegistrationBarrier(
                 services.context(),
                 node.clients().memberships(),
-                node.requests().parked());
+                node.requests().parkingRoom());
     }
 
     /// Creates the features that track this node's clients and those of other nodes. They exist once per node, on
