@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.cluster.config.Limit;
 import io.trijet.cluster.config.NodeList;
 import io.trijet.environment.Address;
+import io.trijet.environment.MemoryShare;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -95,12 +97,15 @@ final class GroupStartsTest {
     }
 
     /// As a version 5 client does.
-    private Frame pop(String broker) {
-        var fields = queue("pops", -1)
+    private static Fields.Builder popFields() {
+        return queue("pops", -1)
                 .add("maxMsgNums", 1)
                 .add("invisibleTime", 3_600_000)
                 .add("initMode", 1);
-        return ask(broker, RequestCode.POP_MESSAGE, fields);
+    }
+
+    private Frame pop(String broker) {
+        return ask(broker, RequestCode.POP_MESSAGE, popFields());
     }
 
     private long firstPopped(String broker) {
@@ -173,6 +178,30 @@ final class GroupStartsTest {
         assertThat(offset(query(A, 1))).isEqualTo(oldest(A, 1));
         var strict = queue("pulls", 1).add("setZeroIfNotFound", false);
         assertThat(ask(A, RequestCode.QUERY_CONSUMER_OFFSET, strict).code()).isEqualTo(ResponseCode.QUERY_NOT_FOUND);
+    }
+
+    @Test
+    void pops_wait_for_a_hung_broker_name_only_within_the_memory_budget() {
+        overflow(A, 0);
+        assertThat(cluster.node(0).leads(0) && cluster.node(1).leads(1)).isTrue();
+        cluster.node(1).machine.pause();
+        var memory = cluster.node(0).machine.environment().memory();
+        var producers = memory.open(MemoryShare.REQUESTS);
+        producers.set(memory.limitBytes(MemoryShare.REQUESTS));
+        var large =
+                popFields().add("bname", A).add("unknown", "x".repeat(60_000)).build();
+        var consumer = new TestClient(cluster, cluster.node(0));
+
+        var pops = Stream.generate(() -> consumer.send(RequestCode.POP_MESSAGE, large))
+                .limit(100)
+                .toList();
+        cluster.pass(Duration.ofMillis(100));
+
+        assertThat(pops).filteredOn(pop -> !consumer.isAnswered(pop)).hasSizeBetween(1, 20);
+        assertThat(consumer.answer(pops.getLast()).remark()).contains("memory budget for requests");
+        cluster.pass(Duration.ofSeconds(10));
+        assertThat(memory.usedBytes(MemoryShare.REQUESTS)).isEqualTo(producers.heldBytes());
+        assertThat(pop(A).code()).isEqualTo(ResponseCode.POLLING_TIMEOUT);
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.RequestSignature;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.SettingsChange;
+import io.trijet.protocol.body.Subscription;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.protocol.name.QuotaKind;
 import io.trijet.protocol.name.SettingScope;
@@ -26,6 +27,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /// Quotas of users, clients and topics, in virtual time.
@@ -314,6 +317,29 @@ final class QuotasTest {
         world.world.runFor(2 * SECOND);
 
         assertThat(consumer.answer(held).map(Frame::code)).hasValue(ResponseCode.SUCCESS);
+    }
+
+    @Test
+    void pops_that_are_held_back_count_with_their_decoded_tags() {
+        for (int i = 0; i < 3; i++) world.send(TOPIC, 0, "m" + i);
+        var consumer = world.connect();
+        world.heartbeat(world.leader(), consumer, "c1", "g", TOPIC, "*");
+        set("client:c1", Map.of(QuotaKind.MESSAGES_OUT.key(), "2/s"));
+        world.ask(world.leader(), consumer, RequestCode.PULL_MESSAGE, ConsumerWorld.pull("g", TOPIC, 0, 0));
+        var tags = IntStream.range(0, 10_000).mapToObj(Integer::toString).collect(Collectors.joining("||"));
+        var pop = Fields.builder()
+                .addAll(Fields.of("consumerGroup", "g", "topic", TOPIC, "queueId", "0", "maxMsgNums", "1"))
+                .addAll(Fields.of("invisibleTime", "60000", "pollTime", "0", "exp", tags))
+                .build();
+
+        var pops = IntStream.range(0, 40)
+                .mapToObj(_ -> world.post(world.leader(), consumer, RequestCode.POP_MESSAGE, pop))
+                .toList();
+        world.world.runFor(100 * MILLI);
+
+        long heldCount =
+                pops.stream().filter(one -> consumer.answer(one).isEmpty()).count();
+        assertThat(heldCount * Subscription.ofTags(TOPIC, tags, 0).roughBytes()).isBetween(1L, 16L << 20);
     }
 
     @Test

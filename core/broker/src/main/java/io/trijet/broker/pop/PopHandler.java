@@ -229,7 +229,8 @@ public final class PopHandler implements Feature {
     /// Assigns the group's start offsets. They are committed before the pop is served, because a new leader could
     /// otherwise start the group at later offsets.
     private void start(PendingPop pop) {
-        offsets.findStarts(pop.request(), starts -> {
+        if (isRejectedForMemory(pop)) return;
+        offsets.findStarts(pop.request(), memory.holdUntilCalled(pop, starts -> {
             if (starts.isPresent()) pop.exchange().guard(() -> start(pop, starts.get()));
             else
                 pop.exchange()
@@ -238,7 +239,13 @@ public final class PopHandler implements Feature {
                                 "the start offset of group " + pop.request().group() + " in topic "
                                         + pop.request().topic()
                                         + " depends on a broker name that is not responding; try again");
-        });
+        }));
+    }
+
+    /// Rejects a pop that has no room to wait for its group's start offsets, and returns true if so. The response
+    /// is an error also for a notification, because "no message" must not precede the commit of those offsets.
+    private boolean isRejectedForMemory(PendingPop pop) {
+        return pop.exchange().rejectIfPresent(ResponseCode.SYSTEM_BUSY, memory.startRejection(pop));
     }
 
     private void start(PendingPop pop, List<GroupOffset> starts) {
@@ -379,7 +386,7 @@ public final class PopHandler implements Feature {
             rejectAsFollower(pop.exchange());
         } else if (!parts.pending().hasRoom(0)) {
             pop.exchange().answer(StateProposals.OVERLOADED);
-        } else {
+        } else if (!isRejectedForMemory(pop)) {
             machine.flushOffsets();
             parts.appender().whenSafe(memory.holdUntilReported(pop, whenStored(pop, answer)));
         }

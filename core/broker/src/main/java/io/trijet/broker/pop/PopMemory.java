@@ -8,6 +8,7 @@ import io.trijet.environment.MemoryShare;
 import io.trijet.environment.Tunable;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
+import io.trijet.shard.append.AppendOutcome;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -64,13 +65,26 @@ final class PopMemory {
         return Optional.empty();
     }
 
+    /// Returns the reason why the pop cannot wait for its group's start offsets, or empty if there is room. Such a
+    /// pop holds no messages, so `isFull` does not limit it.
+    Optional<String> startRejection(PendingPop pop) {
+        boolean fits = uncommitted.heldBytes() < ASSURED_BYTES || uncommitted.hasRoom(pop.roughBytes());
+        return fits ? Optional.empty() : Optional.of(uncommitted.reject());
+    }
+
     /// Reserves memory for the pop request itself until the returned listener is called.
     AppendListener holdUntilReported(PendingPop pop, AppendListener listener) {
+        Consumer<AppendOutcome> holding = holdUntilCalled(pop, listener::reported);
+        return holding::accept;
+    }
+
+    /// Reserves memory for the pop request itself until the returned callback is called.
+    <T> Consumer<T> holdUntilCalled(PendingPop pop, Consumer<T> callback) {
         int bytes = pop.roughBytes();
         uncommitted.reserve(bytes);
-        return outcome -> {
+        return result -> {
             uncommitted.release(bytes);
-            listener.reported(outcome);
+            callback.accept(result);
         };
     }
 

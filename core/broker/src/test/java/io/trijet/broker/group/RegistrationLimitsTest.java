@@ -172,13 +172,9 @@ final class RegistrationLimitsTest {
         assertThat(copied().groups()).containsExactly("g0");
     }
 
-    @Test
-    void replies_that_their_requester_does_not_confirm_wait_within_the_budget() {
-        register(line, 1, 1, 1);
-        var producers = memory(leader).open(MemoryShare.REQUESTS);
-        producers.set(memory(leader).limitBytes(MemoryShare.REQUESTS));
+    private Fields replyFields() {
         var to = PropertyNames.REPLY_TO_CLIENT + "\u0001" + line.remote() + "\u0002";
-        var fields = Fields.of(
+        return Fields.of(
                 "a",
                 "p",
                 "b",
@@ -197,6 +193,37 @@ final class RegistrationLimitsTest {
                 "0",
                 "i",
                 to);
+    }
+
+    @Test
+    void replies_with_large_headers_wait_within_the_budget() {
+        register(line, 1, 1, 1);
+        var producers = memory(leader).open(MemoryShare.REQUESTS);
+        producers.set(memory(leader).limitBytes(MemoryShare.REQUESTS));
+        var large = Fields.builder()
+                .addAll(replyFields())
+                .add("unknown", "x".repeat(60_000))
+                .build();
+        var replier = world.connect();
+        var replies = Stream.generate(() -> world.post(leader, replier, RequestCode.SEND_REPLY_MESSAGE_V2, large))
+                .limit(100)
+                .toList();
+        int ordinary = world.post(leader, replier, RequestCode.SEND_REPLY_MESSAGE_V2, replyFields());
+        world.world.runFor(ConsumerWorld.SECOND);
+
+        assertThat(replies).filteredOn(reply -> replier.answer(reply).isEmpty()).hasSize(2);
+        assertBusy(replier.answer(replies.getLast()).orElseThrow(), "memory budget for requests");
+        assertThat(replier.answer(ordinary)).isEmpty();
+        world.world.runFor(3 * ConsumerWorld.SECOND);
+        assertThat(memory(leader).usedBytes(MemoryShare.REQUESTS)).isEqualTo(producers.heldBytes());
+    }
+
+    @Test
+    void replies_that_their_requester_does_not_confirm_wait_within_the_budget() {
+        register(line, 1, 1, 1);
+        var producers = memory(leader).open(MemoryShare.REQUESTS);
+        producers.set(memory(leader).limitBytes(MemoryShare.REQUESTS));
+        var fields = replyFields();
         var body = ConsumerWorld.bytes("x".repeat(1 << 20));
         var replier = world.connect();
         world.post(leader, replier, RequestCode.SEND_REPLY_MESSAGE_V2, fields, body);

@@ -7,8 +7,12 @@ import io.trijet.broker.ConsumerWorld;
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.Subscription;
 import io.trijet.replication.ReplicationMode;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +79,49 @@ final class PopMemoryTest {
         for (int pop : pops)
             assertThat(ConsumerWorld.messages(consumer.line().answer(pop).orElseThrow()))
                     .hasSize(1);
+    }
+
+    @Test
+    void a_forwarded_pop_counts_with_its_decoded_tags() {
+        world.createTopic("T", 1);
+        var consumer = new PoppingClient(world, "g");
+        var follower = world.node(world.node(0).leads() ? 1 : 0);
+        var ofFollower = follower.broker().parts().environment().memory();
+        var tags = IntStream.range(0, 10_000).mapToObj(Integer::toString).collect(Collectors.joining("||"));
+        var pop = consumer.request("T").add("pollTime", 1000).add("exp", tags);
+
+        int number = world.post(follower, consumer.line(), RequestCode.POP_MESSAGE, pop.build());
+        world.world.runFor(100 * ConsumerWorld.MILLI);
+
+        assertThat(ofFollower.usedBytes(MemoryShare.POLLS))
+                .isGreaterThan(Subscription.ofTags("T", tags, 0).roughBytes());
+        world.settle();
+        assertThat(consumer.line().answer(number).map(Frame::code)).hasValue(ResponseCode.POLLING_TIMEOUT);
+        assertThat(ofFollower.usedBytes(MemoryShare.POLLS)).isZero();
+    }
+
+    @Test
+    void notifications_await_the_commit_of_their_groups_start_only_within_the_budget() {
+        world.createTopic("T", 1);
+        var consumer = new PoppingClient(world, "g");
+        consumer.configure("\"consumeEnable\":true");
+        var producers = memory.open(MemoryShare.REQUESTS);
+        producers.set(memory.limitBytes(MemoryShare.REQUESTS));
+        var large = consumer.request("T").add("unknown", "x".repeat(60_000)).build();
+
+        var notifications = IntStream.range(0, 100)
+                .mapToObj(_ -> world.post(world.leader(), consumer.line(), RequestCode.NOTIFICATION, large))
+                .toList();
+        world.settle();
+
+        var codes = notifications.stream()
+                .map(one -> consumer.line().answer(one).orElseThrow().code())
+                .toList();
+        assertThat(codes).containsOnly(ResponseCode.SUCCESS, ResponseCode.SYSTEM_BUSY);
+        assertThat(codes)
+                .filteredOn(code -> code == ResponseCode.SUCCESS)
+                .hasSizeLessThanOrEqualTo(1 + (int) PopMemory.ASSURED_BYTES / 60_000);
+        assertThat(memory.usedBytes(MemoryShare.REQUESTS)).isEqualTo(producers.heldBytes());
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.trijet.protocol.Request;
 import io.trijet.protocol.Result;
 import io.trijet.protocol.name.QuotaKind;
 import io.trijet.shard.request.ArrivedRequest;
+import io.trijet.shard.request.RequestMemory;
 import java.util.List;
 
 /// Throttles consumers: what they receive is counted, and their next pull or pop is delayed until they are within the
@@ -72,7 +73,7 @@ final class PullQuotas {
             return;
         }
         long until = now + violation.get().waitNanos();
-        long bytes = BYTES + request.fields().bytes() + request.body().byteSize();
+        long bytes = BYTES + request.fields().bytes() + request.body().byteSize() + RequestMemory.decodedBytes(request);
         boolean waits = deadlineNanos - until >= 0 && held.hold(until, bytes, outcome::recheck);
         if (waits) violations.slowed(violation.get(), now);
         else outcome.reject(violation.get());

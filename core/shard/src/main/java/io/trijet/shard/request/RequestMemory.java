@@ -78,13 +78,12 @@ public final class RequestMemory {
         return request.content() instanceof Request.Send || isAdministrative(request);
     }
 
-    /// Returns whether a request of any other type is too large to wait uncounted. Polls and requests to clients
-    /// are counted by their handlers.
+    /// Returns whether a request of any other type is too large to wait uncounted. Polls, requests to clients and
+    /// the bodies of replies are counted by their handlers.
     public static boolean isOversized(ArrivedRequest request) {
-        return !needsAdmission(request)
-                && !request.isPoll()
-                && !(request.content() instanceof Request.WithBody)
-                && heapBytes(request) > SMALL_BYTES;
+        if (needsAdmission(request) || request.isPoll() || request.content() instanceof PushToClient) return false;
+        long bytes = request.content() instanceof Request.SendReply ? headBytes(request) : heapBytes(request);
+        return bytes > SMALL_BYTES;
     }
 
     private static boolean isAdministrative(ArrivedRequest request) {
@@ -136,9 +135,9 @@ public final class RequestMemory {
         return headBytes(request) + (send.isBatch() ? body.byteSize() / 3 : 0);
     }
 
-    /// Estimates the heap size of the decoded body. An administrative request is validated only by the leader, so
-    /// it is assumed to hold as many values as its size allows.
-    private static long decodedBytes(ArrivedRequest request) {
+    /// Estimates the heap size of the decoded body, or of a pop's decoded tags. An administrative request is
+    /// validated only by the leader, so it is assumed to hold as many values as its size allows.
+    public static long decodedBytes(ArrivedRequest request) {
         long bytes = request.body().byteSize();
         if (isAdministrative(request)) return bytes + VALUE_BYTES * Math.min(bytes / 2, Json.MAX_VALUES);
         return switch (request.content()) {
@@ -150,6 +149,9 @@ public final class RequestMemory {
             // A gRPC session counts its own subscriptions.
             case ConsumerRequest.SendHeartbeat(var heartbeat)
             when request.submission() == null -> decodedBytes(heartbeat);
+            case Request.Pop pop
+            when request.submission() == null && !pop.subscription().tags().isEmpty() ->
+                pop.subscription().roughBytes();
             case ConsumerRequest.CheckClientConfig(var check) ->
                 check.subscription().roughBytes();
             case RegistrationRequest _ -> QUEUE_LIST_FACTOR * bytes;
