@@ -29,11 +29,27 @@ public final class ClientLine implements Connection {
     private final List<Runnable> whenClosed = new ArrayList<>();
     private String closedBecause = "";
     private int lastOpaque;
+    private long windowBytes;
     public long spareBytes = Long.MAX_VALUE;
 
     ClientLine(World world, Address remote) {
         this.world = world;
         this.remote = remote;
+    }
+
+    @Override
+    public void requestBegan(long bytes) {
+        windowBytes += bytes;
+    }
+
+    @Override
+    public void requestEnded(long bytes) {
+        windowBytes -= bytes;
+    }
+
+    /// The size of the requests that count toward this connection's window.
+    public long windowBytes() {
+        return windowBytes;
     }
 
     public int nextOpaque() {

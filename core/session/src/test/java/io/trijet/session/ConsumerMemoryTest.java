@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
+import io.trijet.grpc.wire.AckMessageRequest;
 import io.trijet.grpc.wire.ClientType;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.Message;
@@ -14,16 +15,20 @@ import io.trijet.grpc.wire.ReceiveMessageResponse;
 import io.trijet.grpc.wire.TelemetryCommand;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.body.Subscription;
 import io.trijet.session.call.Times;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.DeflaterOutputStream;
 import org.junit.jupiter.api.Tag;
@@ -83,6 +88,49 @@ final class ConsumerMemoryTest {
         cluster.pass(Duration.ofSeconds(3));
         assertThat(List.of(MemoryShare.CLIENTS, MemoryShare.POLLS, MemoryShare.REQUESTS))
                 .allMatch(share -> memory.usedBytes(share) == 0);
+    }
+
+    @Test
+    void the_tags_of_a_cancelled_receive_count_while_its_pop_is_forwarded() {
+        var tags = IntStream.range(0, 10_000).mapToObj(Integer::toString).collect(Collectors.joining("||"));
+        var request = TestClient.receivingSimply(TOPIC).setLongPollingTimeout(Times.duration(5000));
+        request.getFilterExpressionBuilder().setExpression(tags);
+        cluster.node(0).machine().pause();
+        var receive = consumer.begin(request.build(), Duration.ofSeconds(8));
+        cluster.pass(Duration.ofMillis(50));
+
+        receive.cancel();
+        cluster.pass(Duration.ofMillis(50));
+
+        assertThat(memory.usedBytes(MemoryShare.POLLS))
+                .isGreaterThan(Subscription.ofTags(TOPIC, tags, 0).roughBytes());
+        cluster.pass(Duration.ofSeconds(5));
+        assertThat(memory.usedBytes(MemoryShare.POLLS)).isZero();
+    }
+
+    @Test
+    void cancelled_acknowledgements_do_not_retain_their_message_ids() {
+        send(1);
+        var request = AckMessageRequest.newBuilder()
+                .setGroup(TestClient.named(TestClient.GROUP))
+                .setTopic(TestClient.named(TOPIC));
+        request.addEntriesBuilder()
+                .setReceiptHandle(TestClient.handle(consumer.receive().getFirst()))
+                .setMessageId("x".repeat(2 << 20));
+        cluster.node(0).machine().pause();
+        long before = liveHeapBytes();
+
+        for (int i = 0; i < 32; i++)
+            consumer.begin(request.build(), Duration.ofSeconds(3)).cancel();
+        cluster.pass(Duration.ofMillis(50));
+
+        assertThat(memory.usedBytes(MemoryShare.REQUESTS)).as("they still wait").isPositive();
+        assertThat(liveHeapBytes() - before).isLessThan(16 << 20);
+    }
+
+    private static long liveHeapBytes() {
+        System.gc();
+        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
     }
 
     @Test

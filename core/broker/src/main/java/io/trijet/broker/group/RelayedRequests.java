@@ -4,6 +4,8 @@ package io.trijet.broker.group;
 import io.trijet.dispatch.client.Client;
 import io.trijet.dispatch.client.ClientLocation;
 import io.trijet.dispatch.route.RequestRouter;
+import io.trijet.environment.MemoryAccount;
+import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Limits;
@@ -26,6 +28,7 @@ import io.trijet.shard.message.MessageWriter;
 import io.trijet.shard.request.BoundedResponses;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
+import io.trijet.shard.request.RequestMemory;
 import java.lang.foreign.MemorySegment;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -36,11 +39,16 @@ import java.util.function.Consumer;
 ///
 /// Owned by the first shard's lane. A reply is sent to its client and not stored.
 public final class RelayedRequests implements Feature {
+    /// The memory that the headers of waiting replies may use even if producers have exhausted the shared memory
+    /// budget.
+    private static final int ASSURED_HEADER_BYTES = 4 << 20;
+
     private final ShardContext context;
     private final RequestRouter router;
     private final ClientRelay relay;
     private final WireHost storeHost;
     private final ProgressMemory memory;
+    private final MemoryAccount replyHeaders;
     private final BoundedResponses responses;
 
     public RelayedRequests(ShardContext context, RequestRouter router, ClientRelay relay) {
@@ -49,6 +57,7 @@ public final class RelayedRequests implements Feature {
         this.relay = relay;
         storeHost = WireHost.of(context.storeHost());
         memory = new ProgressMemory(context);
+        replyHeaders = context.memory().open(MemoryShare.REQUESTS);
         responses = new BoundedResponses(context);
     }
 
@@ -176,6 +185,7 @@ public final class RelayedRequests implements Feature {
 
     /// Delivers the reply of a request/reply pair to the requesting client, identified by its id.
     private void reply(Request.SendReply request, Exchange exchange) {
+        if (!holdHeader(exchange)) return;
         var message = request.message();
         var clientId = message.properties().get(PropertyNames.REPLY_TO_CLIENT).orElse("");
         var bornHost = WireHost.of(exchange.connection().remote());
@@ -190,6 +200,19 @@ public final class RelayedRequests implements Feature {
                             "the client '" + clientId + "' did not accept the reply: " + answer.remark());
             }
         });
+    }
+
+    /// Charges a reply's header until the exchange ends, or rejects the reply and returns false. The relay counts
+    /// only what it sends. The connection's window stays open, because the confirmation may arrive on it.
+    private boolean holdHeader(Exchange exchange) {
+        long bytes = RequestMemory.headBytes(exchange.request());
+        if (replyHeaders.heldBytes() >= ASSURED_HEADER_BYTES && !replyHeaders.hasRoom(bytes)) {
+            exchange.reject(ResponseCode.SYSTEM_BUSY, replyHeaders.reject());
+            return false;
+        }
+        replyHeaders.reserve(bytes);
+        exchange.whenEnded(() -> replyHeaders.release(bytes));
+        return true;
     }
 
     private static Response replied(Request.Send message) {

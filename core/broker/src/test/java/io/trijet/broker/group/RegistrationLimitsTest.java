@@ -196,7 +196,7 @@ final class RegistrationLimitsTest {
     }
 
     @Test
-    void replies_with_large_headers_wait_within_the_budget() {
+    void replies_with_large_headers_wait_within_the_budget_and_outside_the_window() {
         register(line, 1, 1, 1);
         var producers = memory(leader).open(MemoryShare.REQUESTS);
         producers.set(memory(leader).limitBytes(MemoryShare.REQUESTS));
@@ -208,12 +208,13 @@ final class RegistrationLimitsTest {
         var replies = Stream.generate(() -> world.post(leader, replier, RequestCode.SEND_REPLY_MESSAGE_V2, large))
                 .limit(100)
                 .toList();
-        int ordinary = world.post(leader, replier, RequestCode.SEND_REPLY_MESSAGE_V2, replyFields());
         world.world.runFor(ConsumerWorld.SECOND);
 
-        assertThat(replies).filteredOn(reply -> replier.answer(reply).isEmpty()).hasSize(2);
+        assertThat(replies)
+                .filteredOn(reply -> replier.answer(reply).isEmpty())
+                .hasSizeBetween(1, (4 << 20) / 120_000 + 1);
         assertBusy(replier.answer(replies.getLast()).orElseThrow(), "memory budget for requests");
-        assertThat(replier.answer(ordinary)).isEmpty();
+        assertThat(replier.windowBytes()).isZero();
         world.world.runFor(3 * ConsumerWorld.SECOND);
         assertThat(memory(leader).usedBytes(MemoryShare.REQUESTS)).isEqualTo(producers.heldBytes());
     }

@@ -57,6 +57,8 @@ public record Consuming(BrokerRequests broker, Renewals renewals, Limits limits)
                 byBroker.computeIfAbsent(held.get().handle().broker(), _ -> new ArrayList<>())
                         .add(new Entry(held.get(), result));
         }
+        // Once the call is cancelled, nothing counts the ids and handles that its response would repeat.
+        call.whenCutOff(() -> response.getEntriesBuilderList().forEach(AckMessageResultEntry.Builder::clear));
         if (byBroker.isEmpty()) answer(response, call);
         // Results arrive in later tasks, so the callbacks cannot modify the map during this loop.
         byBroker.forEach((name, entries) -> acknowledge(name, entries, call, () -> {

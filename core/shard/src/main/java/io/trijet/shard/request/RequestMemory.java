@@ -78,12 +78,13 @@ public final class RequestMemory {
         return request.content() instanceof Request.Send || isAdministrative(request);
     }
 
-    /// Returns whether a request of any other type is too large to wait uncounted. Polls, requests to clients and
-    /// the bodies of replies are counted by their handlers.
+    /// Returns whether a request of any other type is too large to wait uncounted. Polls and requests to clients
+    /// are counted by their handlers.
     public static boolean isOversized(ArrivedRequest request) {
-        if (needsAdmission(request) || request.isPoll() || request.content() instanceof PushToClient) return false;
-        long bytes = request.content() instanceof Request.SendReply ? headBytes(request) : heapBytes(request);
-        return bytes > SMALL_BYTES;
+        return !needsAdmission(request)
+                && !request.isPoll()
+                && !(request.content() instanceof Request.WithBody)
+                && heapBytes(request) > SMALL_BYTES;
     }
 
     private static boolean isAdministrative(ArrivedRequest request) {
@@ -149,9 +150,9 @@ public final class RequestMemory {
             // A gRPC session counts its own subscriptions.
             case ConsumerRequest.SendHeartbeat(var heartbeat)
             when request.submission() == null -> decodedBytes(heartbeat);
+            // A gRPC receive counts its tags too, but a forwarded pop outlives a receive that is cancelled.
             case Request.Pop pop
-            when request.submission() == null && !pop.subscription().tags().isEmpty() ->
-                pop.subscription().roughBytes();
+            when !pop.subscription().tags().isEmpty() -> pop.subscription().roughBytes();
             case ConsumerRequest.CheckClientConfig(var check) ->
                 check.subscription().roughBytes();
             case RegistrationRequest _ -> QUEUE_LIST_FACTOR * bytes;
