@@ -8,6 +8,7 @@ import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
 import io.trijet.grpc.wire.AckMessageRequest;
+import io.trijet.grpc.wire.ChangeInvisibleDurationRequest;
 import io.trijet.grpc.wire.ClientType;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.Message;
@@ -34,6 +35,7 @@ import java.util.zip.DeflaterOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What version 5 consumers make a node hold, and what they get at its memory budget.
@@ -109,18 +111,40 @@ final class ConsumerMemoryTest {
     }
 
     @Test
-    void cancelled_acknowledgements_do_not_retain_their_message_ids() {
+    void cancelled_calls_with_long_names_are_forwarded_only_within_the_budget() {
+        send(1);
+        var request = ChangeInvisibleDurationRequest.newBuilder()
+                .setGroup(TestClient.named("g".repeat(1 << 20)))
+                .setTopic(TestClient.named(TOPIC))
+                .setReceiptHandle(TestClient.handle(consumer.receive().getFirst()))
+                .build();
+        cluster.node(0).machine().pause();
+
+        for (int i = 0; i < 60; i++)
+            consumer.begin(request, Duration.ofSeconds(3)).cancel();
+        cluster.pass(Duration.ofMillis(50));
+
+        long limitBytes = memory.limitBytes(MemoryShare.REQUESTS);
+        assertThat(memory.usedBytes(MemoryShare.REQUESTS)).isBetween(limitBytes - (4 << 20), limitBytes);
+        cluster.pass(Duration.ofSeconds(5));
+        assertThat(memory.usedBytes(MemoryShare.REQUESTS)).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"32, 2097152, 0", "500, 0, 1023"})
+    void cancelled_acknowledgements_do_not_retain_their_responses(int calls, int idChars, int malformedCount) {
         send(1);
         var request = AckMessageRequest.newBuilder()
                 .setGroup(TestClient.named(TestClient.GROUP))
                 .setTopic(TestClient.named(TOPIC));
         request.addEntriesBuilder()
                 .setReceiptHandle(TestClient.handle(consumer.receive().getFirst()))
-                .setMessageId("x".repeat(2 << 20));
+                .setMessageId("x".repeat(idChars));
+        for (int i = 0; i < malformedCount; i++) request.addEntriesBuilder();
         cluster.node(0).machine().pause();
         long before = liveHeapBytes();
 
-        for (int i = 0; i < 32; i++)
+        for (int i = 0; i < calls; i++)
             consumer.begin(request.build(), Duration.ofSeconds(3)).cancel();
         cluster.pass(Duration.ofMillis(50));
 
