@@ -31,6 +31,7 @@ import io.trijet.session.call.CallListener;
 import io.trijet.session.call.CallPermissions;
 import io.trijet.session.call.CallService;
 import io.trijet.session.call.Caller;
+import io.trijet.session.call.CancelledCalls;
 import io.trijet.session.call.FilterSizes;
 import io.trijet.session.call.Method;
 import io.trijet.session.call.RequestParser;
@@ -80,6 +81,7 @@ public final class MessagingService implements CallService {
     private final Renewals renewals;
     private final Producing producing;
     private final SendQueues sends;
+    private final CancelledCalls cancelled;
     private final Recalling recalling;
     private final Receiving receiving;
     private final Consuming consuming;
@@ -123,6 +125,7 @@ public final class MessagingService implements CallService {
                 memory.open(MemoryShare.CLIENTS));
         producing = new Producing(lane, broker, routes, types, new MessageRules(limits, delays), level);
         sends = new SendQueues(lane, node.environment());
+        cancelled = new CancelledCalls(memory);
         recalling = new Recalling(broker);
         receiving = new Receiving(lane, broker, sessions, renewals, catalog, memory);
         consuming = new Consuming(broker, renewals, limits);
@@ -234,8 +237,11 @@ public final class MessagingService implements CallService {
             call.guard(() -> {
                 var request = RequestParser.parse(call.method(), bytes);
                 if (request.orElse(null) instanceof SendMessageRequest send && sends.shedsOnArrival(send, call)) return;
+                long retainedBytes = CancelledCalls.retainedBytes(call.method(), bytes);
                 call.offer(() -> request.ifPresentOrElse(
-                        known -> admit(known, call),
+                        known -> {
+                            if (cancelled.admit(call, retainedBytes)) admit(known, call);
+                        },
                         () -> call.reject(
                                 Code.BAD_REQUEST,
                                 "the request is malformed, or has more than " + RequestParser.MAX_FIELDS + " fields")));

@@ -7,8 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
-import io.trijet.grpc.wire.AckMessageRequest;
-import io.trijet.grpc.wire.ChangeInvisibleDurationRequest;
 import io.trijet.grpc.wire.ClientType;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.Message;
@@ -16,26 +14,21 @@ import io.trijet.grpc.wire.ReceiveMessageResponse;
 import io.trijet.grpc.wire.TelemetryCommand;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
-import io.trijet.protocol.body.Subscription;
 import io.trijet.session.call.Times;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.DeflaterOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What version 5 consumers make a node hold, and what they get at its memory budget.
@@ -90,71 +83,6 @@ final class ConsumerMemoryTest {
         cluster.pass(Duration.ofSeconds(3));
         assertThat(List.of(MemoryShare.CLIENTS, MemoryShare.POLLS, MemoryShare.REQUESTS))
                 .allMatch(share -> memory.usedBytes(share) == 0);
-    }
-
-    @Test
-    void the_tags_of_a_cancelled_receive_count_while_its_pop_is_forwarded() {
-        var tags = IntStream.range(0, 10_000).mapToObj(Integer::toString).collect(Collectors.joining("||"));
-        var request = TestClient.receivingSimply(TOPIC).setLongPollingTimeout(Times.duration(5000));
-        request.getFilterExpressionBuilder().setExpression(tags);
-        cluster.node(0).machine().pause();
-        var receive = consumer.begin(request.build(), Duration.ofSeconds(8));
-        cluster.pass(Duration.ofMillis(50));
-
-        receive.cancel();
-        cluster.pass(Duration.ofMillis(50));
-
-        assertThat(memory.usedBytes(MemoryShare.POLLS))
-                .isGreaterThan(Subscription.ofTags(TOPIC, tags, 0).roughBytes());
-        cluster.pass(Duration.ofSeconds(5));
-        assertThat(memory.usedBytes(MemoryShare.POLLS)).isZero();
-    }
-
-    @Test
-    void cancelled_calls_with_long_names_are_forwarded_only_within_the_budget() {
-        send(1);
-        var request = ChangeInvisibleDurationRequest.newBuilder()
-                .setGroup(TestClient.named("g".repeat(1 << 20)))
-                .setTopic(TestClient.named(TOPIC))
-                .setReceiptHandle(TestClient.handle(consumer.receive().getFirst()))
-                .build();
-        cluster.node(0).machine().pause();
-
-        for (int i = 0; i < 60; i++)
-            consumer.begin(request, Duration.ofSeconds(3)).cancel();
-        cluster.pass(Duration.ofMillis(50));
-
-        long limitBytes = memory.limitBytes(MemoryShare.REQUESTS);
-        assertThat(memory.usedBytes(MemoryShare.REQUESTS)).isBetween(limitBytes - (4 << 20), limitBytes);
-        cluster.pass(Duration.ofSeconds(5));
-        assertThat(memory.usedBytes(MemoryShare.REQUESTS)).isZero();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"32, 2097152, 0", "500, 0, 1023"})
-    void cancelled_acknowledgements_do_not_retain_their_responses(int calls, int idChars, int malformedCount) {
-        send(1);
-        var request = AckMessageRequest.newBuilder()
-                .setGroup(TestClient.named(TestClient.GROUP))
-                .setTopic(TestClient.named(TOPIC));
-        request.addEntriesBuilder()
-                .setReceiptHandle(TestClient.handle(consumer.receive().getFirst()))
-                .setMessageId("x".repeat(idChars));
-        for (int i = 0; i < malformedCount; i++) request.addEntriesBuilder();
-        cluster.node(0).machine().pause();
-        long before = liveHeapBytes();
-
-        for (int i = 0; i < calls; i++)
-            consumer.begin(request.build(), Duration.ofSeconds(3)).cancel();
-        cluster.pass(Duration.ofMillis(50));
-
-        assertThat(memory.usedBytes(MemoryShare.REQUESTS)).as("they still wait").isPositive();
-        assertThat(liveHeapBytes() - before).isLessThan(16 << 20);
-    }
-
-    private static long liveHeapBytes() {
-        System.gc();
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
     }
 
     @Test

@@ -212,9 +212,15 @@ final class WaitingPops {
 
     private void forget(Connection connection) {
         watched.remove(connection);
-        for (var each : waiting.takeOf(connection)) leaveIfEmpty(each.place());
-        for (var each : loading.takeOf(connection)) leaveIfEmpty(each.place());
-        for (var each : searching.takeOf(connection)) abandoned(each.place());
+        for (var parked : List.of(waiting, loading))
+            for (var each : parked.takeOf(connection)) {
+                each.pull().exchange().request().drop();
+                leaveIfEmpty(each.place());
+            }
+        for (var each : searching.takeOf(connection)) {
+            each.pull().pop().exchange().request().drop();
+            abandoned(each.place());
+        }
     }
 
     private void expire() {

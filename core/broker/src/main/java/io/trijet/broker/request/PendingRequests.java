@@ -109,6 +109,7 @@ public final class PendingRequests {
 
     private void forget(Connection connection) {
         var gone = byConnection.remove(connection);
-        if (gone != null) gone.forEach(this::remove);
+        if (gone == null) return;
+        for (var one : gone) if (remove(one)) one.request.drop();
     }
 }

@@ -65,7 +65,7 @@ public final class BrokerRequests {
         return shard >= 0 && leaders.isLost(shard);
     }
 
-    /// Submits a request to one shard on behalf of a call. If the call ends first, `then` might never run.
+    /// Submits a request to one shard on behalf of a call. `then` runs even if the call ends first.
     public void send(Call call, String brokerName, Request.Encodable request, Consumer<Result> then) {
         send(call, brokerName, () -> request, then);
     }
@@ -81,7 +81,7 @@ public final class BrokerRequests {
                     hangUp[0] = listener;
                     call.whenOver(listener);
                 },
-                result -> call.post(() -> {
+                result -> call.post(() -> call.onResult(() -> {
                     // Remove the listener, because one receive may submit hundreds of requests.
                     call.forget(hangUp[0]);
                     if (call.isOver() || !shouldRetry(result, call.leftNanos())) then.accept(result);
@@ -90,7 +90,8 @@ public final class BrokerRequests {
                             if (call.isOver()) then.accept(result);
                             else send(call, brokerName, request, then);
                         });
-                }));
+                })));
+        call.onSubmitted();
     }
 
     /// Submits a request on behalf of a client that does not wait for the result.

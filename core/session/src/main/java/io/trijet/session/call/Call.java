@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /// One call of a client, from its headers to its single response. Owned by the session lane.
 ///
@@ -33,6 +34,9 @@ public final class Call {
     private final Responder responder;
     private final List<Runnable> whenOver = new ArrayList<>();
     private Runnable whenCutOff = () -> {};
+    private @Nullable Runnable whenSettled;
+    /// The number of requests that the broker has for this call.
+    private int submittedCount;
 
     /// How long the call waited before its headers were read. Written before the call reaches the lane.
     private long waitedNanos;
@@ -91,6 +95,11 @@ public final class Call {
         return isOver;
     }
 
+    /// Returns whether the call is over, and the broker has none of its requests.
+    boolean isSettled() {
+        return isOver && submittedCount == 0;
+    }
+
     // ---- steps
 
     /// Runs a step immediately, and fails the call if it throws. May be called from any thread if the step touches
@@ -125,6 +134,32 @@ public final class Call {
     /// Removes a listener that was added with `whenOver`.
     void forget(Runnable then) {
         whenOver.remove(then);
+    }
+
+    /// Sets the single listener that runs once the call is over and the broker has none of its requests.
+    public void whenSettled(Runnable then) {
+        assert whenSettled == null : "a second listener: " + method;
+        whenSettled = then;
+        notifyIfSettled();
+    }
+
+    /// Notes a request to the broker. Exactly one call of `onResult` must follow.
+    void onSubmitted() {
+        submittedCount++;
+    }
+
+    /// Runs the step that handles a request's result, and which may submit the next request.
+    void onResult(Runnable step) {
+        submittedCount--;
+        guard(step);
+        notifyIfSettled();
+    }
+
+    private void notifyIfSettled() {
+        var then = whenSettled;
+        if (then == null || !isSettled()) return;
+        whenSettled = null;
+        then.run();
     }
 
     /// Sets the single listener that runs if the client does not receive the complete response.
@@ -182,5 +217,6 @@ public final class Call {
         isOver = true;
         whenOver.forEach(Runnable::run);
         whenOver.clear();
+        notifyIfSettled();
     }
 }

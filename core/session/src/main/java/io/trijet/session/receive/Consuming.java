@@ -57,20 +57,12 @@ public record Consuming(BrokerRequests broker, Renewals renewals, Limits limits)
                 byBroker.computeIfAbsent(held.get().handle().broker(), _ -> new ArrayList<>())
                         .add(new Entry(held.get(), result));
         }
-        call.whenCutOff(() -> discard(response));
         if (byBroker.isEmpty()) answer(response, call);
         // Results arrive in later tasks, so the callbacks cannot modify the map during this loop.
         byBroker.forEach((name, entries) -> acknowledge(name, entries, call, () -> {
             byBroker.remove(name);
             if (byBroker.isEmpty()) answer(response, call);
         }));
-    }
-
-    /// Frees the response of a cancelled call, which nothing counts while its acknowledgements wait. The entries
-    /// are emptied too, because the waiting ones stay reachable.
-    private static void discard(AckMessageResponse.Builder response) {
-        response.getEntriesBuilderList().forEach(AckMessageResultEntry.Builder::clear);
-        response.clearEntries();
     }
 
     /// Limits the names, because the request to the leader repeats them for each entry.

@@ -109,7 +109,7 @@ public final class Receiving {
         }
         memory.reserve(bytes);
         call.releaseRequest();
-        call.whenOver(() -> memory.release(bytes));
+        call.whenSettled(() -> memory.release(bytes));
         if (!mayWait) popOnce(receive);
         else if (receive.request().getAutoRenew()) longPoll(receive);
         else new MultiShardReceive(receive, lane, broker, deliverer).begin(this::watch);

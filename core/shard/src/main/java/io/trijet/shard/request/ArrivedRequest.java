@@ -217,6 +217,12 @@ public record ArrivedRequest(
         answer(Response.reject(responseCode, remark));
     }
 
+    /// Ends a request whose sender has disconnected. A submitter gets a result, because it counts the request's
+    /// memory until then.
+    public void drop() {
+        if (submission != null) connection.close("the client has disconnected");
+    }
+
     /// Declines the request without executing it, so that it can be retried on another node. If a member forwarded
     /// it, notifies that member; otherwise closes the client's connection.
     public void giveBack(String why) {

@@ -28,8 +28,8 @@ public final class PendingResult implements ValueConnection, Consumer<Result> {
         listener.accept(result);
     }
 
-    /// Signals that the sender has disconnected, so that the request can stop waiting. A result in flight is still
-    /// delivered.
+    /// Signals that the sender has disconnected, so that the request can stop waiting. The listener still receives
+    /// a result.
     public void hangUp() {
         closings.end();
     }

@@ -150,9 +150,9 @@ public final class RequestMemory {
             // A gRPC session counts its own subscriptions.
             case ConsumerRequest.SendHeartbeat(var heartbeat)
             when request.submission() == null -> decodedBytes(heartbeat);
-            // A gRPC receive counts its tags too, but a forwarded pop outlives a receive that is cancelled.
             case Request.Pop pop
-            when !pop.subscription().tags().isEmpty() -> pop.subscription().roughBytes();
+            when request.submission() == null && !pop.subscription().tags().isEmpty() ->
+                pop.subscription().roughBytes();
             case ConsumerRequest.CheckClientConfig(var check) ->
                 check.subscription().roughBytes();
             case RegistrationRequest _ -> QUEUE_LIST_FACTOR * bytes;
