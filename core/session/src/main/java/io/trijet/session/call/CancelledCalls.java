@@ -16,7 +16,7 @@ public final class CancelledCalls {
     private static final int CALL_BYTES = 1 << 10;
     /// The number of forms in which a request is kept: as received, as parsed, and as the broker's request.
     private static final int COPIES = 3;
-    /// The size up to which a call is always admitted. The broker's limits bound the number of such calls.
+    /// The size up to which a call is always admitted. The broker rejects these itself during a stall.
     private static final int SMALL_BYTES = 8 << 10;
     /// The memory that cancelled calls may hold without causing rejections, even if others have filled the share.
     private static final int ASSURED_BYTES = 1 << 20;

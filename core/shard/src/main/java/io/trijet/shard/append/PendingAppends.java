@@ -75,7 +75,7 @@ public final class PendingAppends {
     /// all if request memory is exhausted.
     ///
     /// In `raft` mode pending records never time out, so requests pile up when clients give up and resend. The
-    /// memory budget alone cannot bound them, because it does not track everything, such as cancelled gRPC calls.
+    /// memory budget alone cannot bound them, because it only estimates what a cancelled gRPC call keeps.
     private static boolean isTooLate(long overdueNanos, MemoryBudget memory) {
         return overdueNanos >= MAX_OVERDUE_NANOS || (overdueNanos >= 0 && !memory.hasRoom(MemoryShare.REQUESTS, 0));
     }
