@@ -96,7 +96,9 @@ final class RetentionEpisodes {
         long shownCount = audit.accounts(failing).accounts().stream()
                 .mapToLong(Account::deadLettered)
                 .sum();
-        stage.expect("the account shows dead letters", shownCount, (long) letters.size());
+        // A message that was delivered twice is dead-lettered twice, possibly after the letters were read.
+        long storedCount = shownCount > letters.size() ? applications.operator().maxOffset(queue) : letters.size();
+        stage.expect("the account shows dead letters", shownCount, storedCount);
         failing.setBroken(false);
         for (var letter : letters)
             stage.require("a dead letter can be redriven", redrive(failing, queue, letter), ClientRequests.id(letter));

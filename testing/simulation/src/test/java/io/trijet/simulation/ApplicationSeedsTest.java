@@ -37,6 +37,15 @@ final class ApplicationSeedsTest {
 
     @Test
     @Tag("long")
+    void the_account_may_show_a_duplicate_dead_letter_that_arrives_late() {
+        var result = SimulationRun.of(2300221, RunOptions.of(Optional.empty(), Main.FAULT_SECONDS * RunPlan.SECOND));
+
+        assertThat(result.plan().faults()).contains(Fault.APPLICATIONS);
+        assertThat(result.violations()).isEmpty();
+    }
+
+    @Test
+    @Tag("long")
     void the_same_seed_is_the_same_run() {
         assertThat(SimulationRun.of(1, OPTIONS).traceHash())
                 .isEqualTo(SimulationRun.of(1, OPTIONS).traceHash());
