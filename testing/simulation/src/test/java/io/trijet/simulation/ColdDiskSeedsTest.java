@@ -15,7 +15,8 @@ final class ColdDiskSeedsTest {
     @CsvSource({
         "1102834, Indexer.READ_AHEAD_BYTES",
         "1102028, RecordScan.WINDOW_BYTES",
-        "1302333, EndTransactionHandler.MAX_WAITING"
+        "1302333, EndTransactionHandler.MAX_WAITING",
+        "2404461, KeptCache.MAX_EXTENTS"
     })
     void the_node_catches_up_once_the_faults_end(long seed, String reducedSize) {
         var result = SimulationRun.of(seed, RunOptions.of(Optional.empty(), Main.FAULT_SECONDS * RunPlan.SECOND));

@@ -3,7 +3,6 @@ package io.trijet.broker.group;
 
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.Address;
-import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryShare;
@@ -17,10 +16,7 @@ import io.trijet.shard.feature.Feature;
 import io.trijet.shard.state.RecentForks;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.storage.index.ConsumeQueues;
-import io.trijet.storage.index.PositionSearch;
 import io.trijet.storage.index.QueueKey;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.OptionalLong;
@@ -70,6 +66,7 @@ public final class StaleOffsets implements Feature {
     private final ValidatedConsumers validated;
     private final CorrectedReaders corrected;
     private final LastOffsets lastOffsets;
+    private final ForkOffsets forkOffsets;
     private final Meter meter;
     private final MemoryAccount memory;
 
@@ -87,6 +84,7 @@ public final class StaleOffsets implements Feature {
         validated = new ValidatedConsumers(context, machine, forks);
         corrected = new CorrectedReaders(context.clock());
         lastOffsets = new LastOffsets(context.clock());
+        forkOffsets = new ForkOffsets(context, queues);
         meter = context.meter();
         memory = context.memory().open(MemoryShare.CLIENTS);
     }
@@ -163,7 +161,7 @@ public final class StaleOffsets implements Feature {
         var committed = machine.offset(reader.group, reader.queue);
         long resumed = Math.max(committed.orElse(0), queues.minOffset(reader.queue));
         if (queueOffset <= resumed || wasGiven(reader, queueOffset)) return OptionalLong.empty();
-        long forked = CachedReads.attempt(() -> firstFrom(reader.queue, fork.getAsLong()));
+        long forked = forkOffsets.firstFrom(reader.queue, fork.getAsLong());
         // The retries of messages above the committed offset may be lost. A failover must not interrupt every
         // consumer for the few that a lagging replica lacks.
         if (queueOffset <= forked && (committed.isEmpty() || forks.arePromotions())) return OptionalLong.empty();
@@ -259,16 +257,8 @@ public final class StaleOffsets implements Feature {
         given.clear();
         corrected.clear();
         lastOffsets.clear();
+        forkOffsets.clear();
         validated.forgetPulls();
         memory.set(0);
-    }
-
-    /// Returns the first queue offset whose record may lie at or above `position`.
-    private long firstFrom(QueueKey queue, long position) {
-        try {
-            return PositionSearch.firstAtOrAbove(queues, queue, queues.minOffset(queue), position);
-        } catch (IOException e) {
-            throw new UncheckedIOException("consume queue " + queue, e);
-        }
     }
 }

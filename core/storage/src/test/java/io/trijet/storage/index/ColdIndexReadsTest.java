@@ -39,6 +39,11 @@ final class ColdIndexReadsTest {
         throw new UncheckedIOException(why);
     }
 
+    private StorageContext withSizes(Map<String, Integer> sizes) {
+        Tuning tuning = size -> sizes.getOrDefault(size.name(), size.standard());
+        return new StorageContext(context.disk(), context.lane(), node.clock(), node.meter(), tuning);
+    }
+
     private void evict() {
         world.runFor(1_000_000_000);
         node.disk().pageCache().evictAll();
@@ -80,9 +85,7 @@ final class ColdIndexReadsTest {
 
     @Test
     void a_queue_cursor_advances_although_its_read_ahead_spans_many_files() throws IOException {
-        var sizes = Map.of("MergeRule.FANOUT", 1000, "EntryCache.SLOTS", 2);
-        Tuning tuning = size -> sizes.getOrDefault(size.name(), size.standard());
-        var tuned = new StorageContext(context.disk(), context.lane(), node.clock(), node.meter(), tuning);
+        var tuned = withSizes(Map.of("MergeRule.FANOUT", 1000, "EntryCache.SLOTS", 2));
         var config = new IndexConfig(2, 1 << 30);
         var queues = ConsumeQueues.open(tuned, config, IndexMemory.standalone(), ColdIndexReadsTest::failed);
         var queue = new QueueKey("orders", 0);
@@ -135,6 +138,45 @@ final class ColdIndexReadsTest {
                             .isEqualTo(Math.clamp(wanted, first, end));
             append(queues, queue, 1);
         }
+    }
+
+    @Test
+    void a_search_by_position_ends_although_each_load_evicts_the_previous_ones() throws IOException {
+        var queues = ConsumeQueues.open(
+                withSizes(Map.of("EntryCache.SLOTS", 2)),
+                new IndexConfig(100_000, 1 << 30),
+                IndexMemory.standalone(),
+                ColdIndexReadsTest::failed);
+        var queue = new QueueKey("orders", 0);
+        append(queues, queue, 50_000);
+        queues.flush();
+        evict();
+        var search = new PositionSearch(queues, queue, 1_234_500);
+
+        retry(() -> assertThat(search.firstFrom(0)).isEqualTo(12_345));
+
+        assertThat(roundCount).isBetween(5, 30);
+    }
+
+    @Test
+    void a_continued_search_by_position_follows_every_change_of_its_queue() throws IOException {
+        var queues = ConsumeQueues.open(context, SMALL, IndexMemory.standalone(), ColdIndexReadsTest::failed);
+        var queue = new QueueKey("orders", 0);
+        var search = new PositionSearch(queues, queue, 5_000);
+        assertThat(search.firstFrom(0)).isZero();
+
+        append(queues, queue, 20);
+        assertThat(search.firstFrom(0)).isEqualTo(20);
+        append(queues, queue, 80);
+        assertThat(search.firstFrom(0)).isEqualTo(50);
+        assertThat(search.firstFrom(70)).isEqualTo(70);
+        assertThat(search.firstFrom(0)).isEqualTo(50);
+
+        // The offsets from 30 on now belong to records above the position.
+        queues.truncateAfter(3_000);
+        for (long i = 30; i < 100; i++) queues.append(queue, i, new QueueEntry(200 * i, 200 * i + 32, 60, 0));
+        queues.fedTo(20_000);
+        assertThat(search.firstFrom(0)).isEqualTo(30);
     }
 
     private static void append(ConsumeQueues queues, QueueKey queue, int count) throws IOException {
