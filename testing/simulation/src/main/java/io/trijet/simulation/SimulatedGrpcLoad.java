@@ -244,10 +244,18 @@ final class SimulatedGrpcLoad {
     private void awaitLedgers() {
         var world = cluster.world();
         long endNanos = world.nanos() + CONSUMED_NANOS;
+        // With room for one append, most receives are rejected as busy, and their clients back off for a second.
+        boolean isThrottled = cluster.plan().faults().contains(Fault.LOW_LIMITS);
         do {
+            int owedBefore = owedCount();
             world.runFor(3 * RunPlan.SECOND);
             ledgers.forEach(this::readDeadLetters);
+            if (isThrottled && owedCount() < owedBefore) endNanos = world.nanos() + CONSUMED_NANOS;
         } while (!ledgers.values().stream().allMatch(GroupLedger::isDone) && world.nanos() < endNanos);
+    }
+
+    private int owedCount() {
+        return ledgers.values().stream().mapToInt(GroupLedger::owedCount).sum();
     }
 
     private void readDeadLetters(GrpcConsumer.Source source, GroupLedger ledger) {

@@ -79,6 +79,10 @@ public final class GroupLedger {
         return fates.isSettled();
     }
 
+    public int owedCount() {
+        return fates.owed().size();
+    }
+
     /// Checks that nothing is owed. Call once the group has had time to consume everything.
     public void checkDone() {
         fates.checkSettled("after the faults");
