@@ -5,7 +5,7 @@ import java.io.IOException;
 
 /// Finds a queue offset by log position. Owned by the shard's lane.
 ///
-/// An instance continues where a cold read aborted it, so it ends even if earlier pages are evicted meanwhile.
+/// An instance continues where a cold read aborted it, so it needs at most two entries in the cache at once.
 ///
 /// It probes offsets that are aligned to powers of two, so a new search reads the entries that were loaded for an
 /// aborted one. Exact midpoints would move to cold pages whenever the queue grows.
