@@ -90,6 +90,11 @@ public record RemoteCluster(List<Address> nameServers, CallerIdentity caller, Fi
         return settings.containsKey(OrderConfiguration.SWITCH) && !settings.containsKey("supportActingMaster");
     }
 
+    /// Returns whether a name server runs RocketMQ, not Trijet.
+    boolean isRocketMq(Address nameServer) throws Failure {
+        return settings(nameServer, RequestCode.GET_NAMESRV_CONFIG).containsKey(OrderConfiguration.SWITCH);
+    }
+
     /// Returns the name servers that are currently unreachable.
     public List<Address> absent() throws Failure {
         var absent = new ArrayList<Address>();

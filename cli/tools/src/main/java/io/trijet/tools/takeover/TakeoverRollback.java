@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.takeover;
 
-import io.trijet.environment.Address;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.edit.Edit;
-import io.trijet.protocol.name.Names;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.ClusterAdmin;
@@ -14,7 +12,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /// The rollback of a takeover: directs producers of the old cluster's topics to the old brokers only, while consumers
 /// keep reading from this cluster.
@@ -29,52 +26,14 @@ public record TakeoverRollback(InventoryReader old, RemoteCluster own, Duration 
         // A master that was elected with stale settings reports a moved topic as writable.
         there.removeAll(OrderConfiguration.overriddenTopics(old.cluster()));
         var open = topics(Permission.READ_WRITE, there);
-        if (!open.isEmpty() && closeRoutes(open)) {
-            Thread.sleep(routeTtl);
+        var routes = new RouteClosure(old, own, open, routeTtl, System::nanoTime);
+        if (!open.isEmpty() && routes.close()) {
+            routes.awaitProducers();
             // The edit of a topic that was deleted during the wait would be rejected.
             open = topics(Permission.READ_WRITE, there);
         }
         change(Permission.READ, open);
         return open.stream().map(TopicConfig::name).toList();
-    }
-
-    /// Marks the topics' queues in the Trijet cluster as read-only on the old name servers. A RocketMQ 4 name
-    /// server can only do so for all topics of a broker at once. If that would affect other topics, changes nothing
-    /// and returns false.
-    private boolean closeRoutes(List<TopicConfig> topics) throws Failure {
-        var nameServers = old.cluster().present().nameServers();
-        var early = new ArrayList<Address>();
-        for (var nameServer : nameServers) if (old.cluster().isVersion4(nameServer)) early.add(nameServer);
-        if (!early.isEmpty() && hasOthers(topics)) return false;
-        for (var nameServer : nameServers) {
-            if (early.contains(nameServer))
-                for (var broker : old.ours()) new BrokerGate(old.cluster(), broker).wipe(nameServer);
-            else closeRoutes(nameServer, topics);
-        }
-        return true;
-    }
-
-    private void closeRoutes(Address nameServer, List<TopicConfig> topics) throws Failure {
-        for (var topic : topics) {
-            var closed = old.cluster().queues(nameServer, topic.name()).stream()
-                    .filter(queues -> old.ours().contains(queues.brokerName()))
-                    .map(queues -> queues.without(Permission.WRITE))
-                    .toList();
-            old.cluster().register(nameServer, topic.name(), closed);
-        }
-    }
-
-    /// Returns whether this cluster has writable user topics besides the given ones.
-    private boolean hasOthers(List<TopicConfig> topics) throws Failure {
-        var admin = new ClusterAdmin(own.nameServers());
-        var system = admin.systemTopics();
-        var names = topics.stream().map(TopicConfig::name).collect(Collectors.toSet());
-        return admin.topics().stream()
-                .filter(topic -> Permission.isWritable(topic.permission()))
-                .map(TopicConfig::name)
-                .anyMatch(name -> !names.contains(name)
-                        && !system.contains(name)
-                        && Names.groupOf(name).isEmpty());
     }
 
     /// Undoes a rollback: makes every read-only topic that is writable on an old broker writable again in the

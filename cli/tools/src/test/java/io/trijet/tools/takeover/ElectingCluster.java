@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /// A fake RocketMQ cluster with two name servers. The broker name `old` has topic `T` on two replicas, which never
@@ -107,6 +108,12 @@ final class ElectingCluster implements AutoCloseable {
         volatile int permission;
         /// Whether it omits an `orderTopicConf` with queues that are not writable, as Trijet does.
         volatile boolean checksOrderConf;
+        /// Whether it reports none of RocketMQ's settings, as Trijet does.
+        volatile boolean isTrijet;
+        /// Whether the route has Trijet's queues as read-only, whatever Trijet has registered.
+        volatile boolean isOwnClosed;
+        /// The number of closures from now on that a registration by Trijet undoes at once.
+        final AtomicInteger undoneClosures = new AtomicInteger();
 
         private Registry() throws IOException {
             server.delegateClusterInfo();
@@ -120,11 +127,16 @@ final class ElectingCluster implements AutoCloseable {
                 case RequestCode.GET_ROUTEINFO_BY_TOPIC -> {
                     var queues = List.of(
                             new QueueCounts(OLD, 4, 4, permission, 0),
-                            new QueueCounts(OWN, 4, 4, trijet.permission, 0));
+                            new QueueCounts(OWN, 4, 4, isOwnClosed ? Permission.READ : trijet.permission, 0));
                     var order = values.reported("T")
                             .filter(_ -> !checksOrderConf || Permission.isWritable(trijet.permission));
                     yield Response.ok(new TopicRoute(List.of(), queues, order).encode());
                 }
+                case RequestCode.REGISTER_TOPIC_IN_NAMESRV -> {
+                    isOwnClosed = undoneClosures.getAndDecrement() <= 0;
+                    yield Response.ok();
+                }
+                case RequestCode.GET_NAMESRV_CONFIG -> isTrijet ? NameServerValues.text("") : values.answer(request);
                 case RequestCode.WIPE_WRITE_PERM_OF_BROKER -> {
                     permission = Permission.READ;
                     yield Response.ok();

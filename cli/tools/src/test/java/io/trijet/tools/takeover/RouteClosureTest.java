@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.tools.takeover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.protocol.Permission;
+import io.trijet.protocol.body.TopicConfig;
+import io.trijet.tools.exit.Failure;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/// A rollback while Trijet registers again with one of two name servers, which reopens its queues there.
+final class RouteClosureTest {
+    private static final Duration ROUTE_TTL = Duration.ofSeconds(35);
+
+    private final ElectingCluster old;
+    private final ElectingCluster.Registry reopening;
+    private long nanos;
+
+    RouteClosureTest() throws IOException {
+        old = new ElectingCluster();
+        old.trijet.permission = Permission.READ_WRITE;
+        reopening = old.nameServers.getLast();
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        old.close();
+    }
+
+    private RouteClosure close() throws Failure {
+        var topics = List.of(TopicConfig.of("T", 4, Permission.READ_WRITE));
+        var routes = new RouteClosure(old.reader(), old.own(), topics, ROUTE_TTL, () -> nanos);
+        assertThat(routes.close()).isTrue();
+        return routes;
+    }
+
+    private boolean isOverAfter(int seconds, RouteClosure routes) throws Failure {
+        nanos += Duration.ofSeconds(seconds).toNanos();
+        return routes.poll();
+    }
+
+    @Test
+    void the_wait_for_producers_starts_again_when_a_route_reopens() throws Exception {
+        var routes = close();
+        assertThat(isOverAfter(34, routes)).isFalse();
+
+        reopening.isOwnClosed = false;
+
+        assertThat(isOverAfter(1, routes)).isFalse();
+        assertThat(reopening.isOwnClosed).isTrue();
+        assertThat(isOverAfter(34, routes)).isFalse();
+        assertThat(isOverAfter(1, routes)).isTrue();
+    }
+
+    @Test
+    void the_wait_ends_although_a_route_always_reopens() throws Exception {
+        reopening.undoneClosures.set(Integer.MAX_VALUE);
+        var routes = close();
+
+        assertThat(isOverAfter(104, routes)).isFalse();
+        assertThat(isOverAfter(1, routes)).isTrue();
+    }
+
+    @Test
+    void a_name_server_of_trijet_does_not_prolong_the_wait() throws Exception {
+        reopening.isTrijet = true;
+        reopening.undoneClosures.set(Integer.MAX_VALUE);
+        var routes = close();
+
+        assertThat(isOverAfter(34, routes)).isFalse();
+        assertThat(isOverAfter(1, routes)).isTrue();
+    }
+
+    @Test
+    void a_rollback_closes_the_routes_again_before_it_closes_the_topic() throws Exception {
+        reopening.undoneClosures.set(1);
+
+        assertThat(new TakeoverRollback(old.reader(), old.own(), Duration.ZERO).begin())
+                .containsExactly("T");
+
+        assertThat(old.nameServers).allMatch(one -> one.isOwnClosed);
+    }
+}
