@@ -11,7 +11,6 @@ import io.trijet.tools.wire.ClusterAdmin;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
@@ -25,13 +24,16 @@ final class RouteClosure {
     /// The longest wait, as a multiple of `routeTtl`. A rollback must end even if the changes never do.
     private static final int MAX_WAITS = 3;
 
+    /// A registration reopens all topics of a broker name, so a poll needs to read only a few routes.
+    private static final int MAX_SAMPLED_TOPICS = 10;
+
     private final InventoryReader old;
     private final RemoteCluster own;
     private final List<TopicConfig> topics;
     private final Duration routeTtl;
     private final LongSupplier clock;
-    private long closedNanos;
-    private OptionalLong firstClosedNanos = OptionalLong.empty();
+    private long firstClosedNanos;
+    private long waitingSinceNanos;
 
     /// `routeTtl` is how long producers may use an old route; `clock` returns nanoseconds.
     RouteClosure(
@@ -46,17 +48,9 @@ final class RouteClosure {
     /// Marks the queues as read-only. A RocketMQ 4 name server can only do so for all topics of a broker at once. If
     /// that would affect other topics, changes nothing and returns false.
     boolean close() throws Failure {
-        var nameServers = old.cluster().present().nameServers();
-        var early = new ArrayList<Address>();
-        for (var nameServer : nameServers) if (old.cluster().isVersion4(nameServer)) early.add(nameServer);
-        if (!early.isEmpty() && hasOthers()) return false;
-        for (var nameServer : nameServers) {
-            if (early.contains(nameServer))
-                for (var broker : old.ours()) new BrokerGate(old.cluster(), broker).wipe(nameServer);
-            else close(nameServer);
-        }
-        closedNanos = clock.getAsLong();
-        if (firstClosedNanos.isEmpty()) firstClosedNanos = OptionalLong.of(closedNanos);
+        if (!close(old.cluster().present().nameServers())) return false;
+        firstClosedNanos = clock.getAsLong();
+        waitingSinceNanos = firstClosedNanos;
         return true;
     }
 
@@ -68,36 +62,62 @@ final class RouteClosure {
 
     /// Closes reopened queues, and returns whether the wait for producers is over. Call it after `close` has succeeded.
     boolean poll() throws Failure {
-        if (isReopened() && !close()) return true;
-        long now = clock.getAsLong();
-        return now - closedNanos >= routeTtl.toNanos()
-                || now - firstClosedNanos.orElseThrow() >= MAX_WAITS * routeTtl.toNanos();
-    }
-
-    private boolean isReopened() throws Failure {
-        for (var nameServer : old.cluster().present().nameServers()) {
-            // Trijet's own name servers never close its queues on request, so another wait would not help.
-            if (!old.cluster().isRocketMq(nameServer)) continue;
-            for (var topic : topics)
-                for (var queues : ownQueues(nameServer, topic))
-                    if (Permission.isWritable(queues.permission())) return true;
+        for (var nameServer : old.cluster().nameServers()) {
+            try {
+                keepClosed(nameServer);
+            } catch (Failure e) {
+                // A rollback must not depend on every name server. The next poll tries again.
+                if (!InventoryReader.isTransient(e)) throw e;
+            }
         }
-        return false;
+        long now = clock.getAsLong();
+        return now - waitingSinceNanos >= routeTtl.toNanos()
+                || now - firstClosedNanos >= MAX_WAITS * routeTtl.toNanos();
     }
 
-    private void close(Address nameServer) throws Failure {
+    private void keepClosed(Address nameServer) throws Failure {
+        // Trijet's own name servers never close its queues on request, so another wait would not help.
+        if (!old.cluster().isRocketMq(nameServer)) return;
+        boolean isReopened = false;
+        boolean hasOldBrokers = true;
+        for (var topic : topics.subList(0, Math.min(topics.size(), MAX_SAMPLED_TOPICS))) {
+            var route = old.cluster().queues(nameServer, topic.name());
+            isReopened |= route.stream().anyMatch(queues -> isOwn(queues) && isWritable(queues));
+            hasOldBrokers &= route.stream().anyMatch(queues -> !isOwn(queues) && isWritable(queues));
+        }
+        if (!isReopened) return;
+        // After a name server's restart, producers need Trijet's queues until the old brokers have registered.
+        if (!hasOldBrokers || close(List.of(nameServer))) waitingSinceNanos = clock.getAsLong();
+    }
+
+    private boolean close(List<Address> nameServers) throws Failure {
+        var early = new ArrayList<Address>();
+        for (var nameServer : nameServers) if (old.cluster().isVersion4(nameServer)) early.add(nameServer);
+        if (!early.isEmpty() && hasOthers()) return false;
+        for (var nameServer : nameServers) {
+            if (early.contains(nameServer))
+                for (var broker : old.ours()) new BrokerGate(old.cluster(), broker).wipe(nameServer);
+            else closeEachTopic(nameServer);
+        }
+        return true;
+    }
+
+    private void closeEachTopic(Address nameServer) throws Failure {
         for (var topic : topics) {
-            var closed = ownQueues(nameServer, topic).stream()
+            var closed = old.cluster().queues(nameServer, topic.name()).stream()
+                    .filter(this::isOwn)
                     .map(queues -> queues.without(Permission.WRITE))
                     .toList();
             old.cluster().register(nameServer, topic.name(), closed);
         }
     }
 
-    private List<QueueCounts> ownQueues(Address nameServer, TopicConfig topic) throws Failure {
-        return old.cluster().queues(nameServer, topic.name()).stream()
-                .filter(queues -> old.ours().contains(queues.brokerName()))
-                .toList();
+    private boolean isOwn(QueueCounts queues) {
+        return old.ours().contains(queues.brokerName());
+    }
+
+    private static boolean isWritable(QueueCounts queues) {
+        return Permission.isWritable(queues.permission());
     }
 
     /// Returns whether the Trijet cluster has other writable user topics.

@@ -119,6 +119,10 @@ final class ElectingCluster implements AutoCloseable {
             server.delegateClusterInfo();
         }
 
+        void kill() throws IOException {
+            server.close();
+        }
+
         private Response answer(Frame request) {
             return switch (request.code()) {
                 case RequestCode.GET_BROKER_CLUSTER_INFO ->

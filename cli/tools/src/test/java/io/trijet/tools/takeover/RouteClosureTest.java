@@ -66,6 +66,33 @@ final class RouteClosureTest {
     }
 
     @Test
+    void a_name_server_that_dies_neither_aborts_the_wait_nor_hides_a_reopened_route() throws Exception {
+        var routes = close();
+
+        old.nameServers.getFirst().kill();
+        reopening.isOwnClosed = false;
+        assertThat(isOverAfter(1, routes)).isFalse();
+        assertThat(reopening.isOwnClosed).isTrue();
+
+        reopening.kill();
+        assertThat(isOverAfter(35, routes)).isTrue();
+    }
+
+    @Test
+    void a_route_stays_open_until_it_has_a_writable_old_broker() throws Exception {
+        var routes = close();
+
+        reopening.isOwnClosed = false;
+        reopening.permission = 0;
+        assertThat(isOverAfter(35, routes)).isFalse();
+        assertThat(reopening.isOwnClosed).isFalse();
+
+        reopening.permission = Permission.READ_WRITE;
+        assertThat(isOverAfter(1, routes)).isFalse();
+        assertThat(reopening.isOwnClosed).isTrue();
+    }
+
+    @Test
     void a_name_server_of_trijet_does_not_prolong_the_wait() throws Exception {
         reopening.isTrijet = true;
         reopening.undoneClosures.set(Integer.MAX_VALUE);
