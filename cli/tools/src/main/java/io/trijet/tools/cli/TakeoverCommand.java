@@ -168,7 +168,7 @@ public final class TakeoverCommand {
         if (!undo)
             context.output.report(
                     "waiting " + poll.routeTtl().toSeconds() + " s for producers to refresh their routes ...");
-        var topics = undo ? withdrawal.undo() : withdrawal.begin();
+        var topics = undo ? withdrawal.undo() : withdrawal.begin(context.output::report);
         return context.done(
                 Map.of(undo ? "opened" : "closed", topics),
                 topics.size() + (undo ? " topics are open to producers here" : " topics are closed to producers here"));

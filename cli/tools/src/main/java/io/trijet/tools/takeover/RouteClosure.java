@@ -9,8 +9,10 @@ import io.trijet.protocol.name.Names;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.ClusterAdmin;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
@@ -32,23 +34,39 @@ final class RouteClosure {
     private final List<TopicConfig> topics;
     private final Duration routeTtl;
     private final LongSupplier clock;
+    private final Consumer<String> progress;
+
+    /// Name servers whose routes have reopened and are not all closed again. The sample may already look closed.
+    private final Set<Address> unclosed = new HashSet<>();
+
+    /// Name servers whose last poll failed, so that an outage is reported once.
+    private final Set<Address> failing = new HashSet<>();
+
     private long firstClosedNanos;
     private long waitingSinceNanos;
 
     /// `routeTtl` is how long producers may use an old route; `clock` returns nanoseconds.
     RouteClosure(
-            InventoryReader old, RemoteCluster own, List<TopicConfig> topics, Duration routeTtl, LongSupplier clock) {
+            InventoryReader old,
+            RemoteCluster own,
+            List<TopicConfig> topics,
+            Duration routeTtl,
+            LongSupplier clock,
+            Consumer<String> progress) {
         this.old = old;
         this.own = own;
         this.topics = topics;
         this.routeTtl = routeTtl;
         this.clock = clock;
+        this.progress = progress;
     }
 
     /// Marks the queues as read-only. A RocketMQ 4 name server can only do so for all topics of a broker at once. If
     /// that would affect other topics, changes nothing and returns false.
     boolean close() throws Failure {
-        if (!close(old.cluster().present().nameServers())) return false;
+        var nameServers = old.cluster().present().nameServers();
+        if (!canClose(nameServers)) return false;
+        for (var nameServer : nameServers) close(nameServer);
         firstClosedNanos = clock.getAsLong();
         waitingSinceNanos = firstClosedNanos;
         return true;
@@ -65,14 +83,21 @@ final class RouteClosure {
         for (var nameServer : old.cluster().nameServers()) {
             try {
                 keepClosed(nameServer);
+                failing.remove(nameServer);
             } catch (Failure e) {
                 // A rollback must not depend on every name server. The next poll tries again.
                 if (!InventoryReader.isTransient(e)) throw e;
+                if (failing.add(nameServer))
+                    progress.accept("warning: cannot keep the routes closed on " + nameServer + ": " + e.getMessage());
             }
         }
         long now = clock.getAsLong();
-        return now - waitingSinceNanos >= routeTtl.toNanos()
-                || now - firstClosedNanos >= MAX_WAITS * routeTtl.toNanos();
+        if (now - waitingSinceNanos >= routeTtl.toNanos()) return true;
+        var longest = routeTtl.multipliedBy(MAX_WAITS);
+        if (now - firstClosedNanos < longest.toNanos()) return false;
+        progress.accept("warning: the routes did not stay closed within " + longest.toSeconds()
+                + " s; some sends may fail until producers have refreshed their routes");
+        return true;
     }
 
     private void keepClosed(Address nameServer) throws Failure {
@@ -85,21 +110,29 @@ final class RouteClosure {
             isReopened |= route.stream().anyMatch(queues -> isOwn(queues) && isWritable(queues));
             hasOldBrokers &= route.stream().anyMatch(queues -> !isOwn(queues) && isWritable(queues));
         }
-        if (!isReopened) return;
-        // After a name server's restart, producers need Trijet's queues until the old brokers have registered.
-        if (!hasOldBrokers || close(List.of(nameServer))) waitingSinceNanos = clock.getAsLong();
+        if (!isReopened && !unclosed.contains(nameServer)) return;
+        if (unclosed.add(nameServer))
+            progress.accept("the routes have reopened on " + nameServer + "; waiting longer ...");
+        try {
+            // After a name server's restart, producers need Trijet's queues until the old brokers have registered.
+            if (!hasOldBrokers || !canClose(List.of(nameServer))) return;
+            close(nameServer);
+            unclosed.remove(nameServer);
+        } finally {
+            // Producers could fetch an open route until now, however the closure has ended.
+            waitingSinceNanos = clock.getAsLong();
+        }
     }
 
-    private boolean close(List<Address> nameServers) throws Failure {
-        var early = new ArrayList<Address>();
-        for (var nameServer : nameServers) if (old.cluster().isVersion4(nameServer)) early.add(nameServer);
-        if (!early.isEmpty() && hasOthers()) return false;
-        for (var nameServer : nameServers) {
-            if (early.contains(nameServer))
-                for (var broker : old.ours()) new BrokerGate(old.cluster(), broker).wipe(nameServer);
-            else closeEachTopic(nameServer);
-        }
+    private boolean canClose(List<Address> nameServers) throws Failure {
+        for (var nameServer : nameServers) if (old.cluster().isVersion4(nameServer)) return !hasOthers();
         return true;
+    }
+
+    private void close(Address nameServer) throws Failure {
+        if (old.cluster().isVersion4(nameServer))
+            for (var broker : old.ours()) new BrokerGate(old.cluster(), broker).wipe(nameServer);
+        else closeEachTopic(nameServer);
     }
 
     private void closeEachTopic(Address nameServer) throws Failure {

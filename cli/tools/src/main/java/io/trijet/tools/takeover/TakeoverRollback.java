@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /// The rollback of a takeover: directs producers of the old cluster's topics to the old brokers only, while consumers
 /// keep reading from this cluster.
@@ -20,13 +21,14 @@ import java.util.Set;
 /// long producers may use an old route.
 public record TakeoverRollback(InventoryReader old, RemoteCluster own, Duration routeTtl) {
     /// Closes the topics to producers in this cluster, and returns their names. Where possible, first changes the
-    /// routes on the old name servers and waits for producers to follow, so that no send fails.
-    public List<String> begin() throws Failure, InterruptedException {
+    /// routes on the old name servers and waits for producers to follow, so that no send fails. Whatever
+    /// prolongs or endangers the wait goes to `progress`.
+    public List<String> begin(Consumer<String> progress) throws Failure, InterruptedException {
         var there = openThere();
         // A master that was elected with stale settings reports a moved topic as writable.
         there.removeAll(OrderConfiguration.overriddenTopics(old.cluster()));
         var open = topics(Permission.READ_WRITE, there);
-        var routes = new RouteClosure(old, own, open, routeTtl, System::nanoTime);
+        var routes = new RouteClosure(old, own, open, routeTtl, System::nanoTime, progress);
         if (!open.isEmpty() && routes.close()) {
             routes.awaitProducers();
             // The edit of a topic that was deleted during the wait would be rejected.

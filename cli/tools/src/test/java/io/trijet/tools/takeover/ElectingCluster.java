@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
@@ -114,6 +115,10 @@ final class ElectingCluster implements AutoCloseable {
         volatile boolean isOwnClosed;
         /// The number of closures from now on that a registration by Trijet undoes at once.
         final AtomicInteger undoneClosures = new AtomicInteger();
+        /// The topics whose closure it has accepted.
+        final Set<String> closedTopics = ConcurrentHashMap.newKeySet();
+        /// The topics whose closure ends the connection.
+        volatile Set<String> failingTopics = Set.of();
 
         private Registry() throws IOException {
             server.delegateClusterInfo();
@@ -137,6 +142,9 @@ final class ElectingCluster implements AutoCloseable {
                     yield Response.ok(new TopicRoute(List.of(), queues, order).encode());
                 }
                 case RequestCode.REGISTER_TOPIC_IN_NAMESRV -> {
+                    var topic = NameServerValues.field(request, "topic");
+                    if (failingTopics.contains(topic)) throw new IllegalStateException("the connection ends");
+                    closedTopics.add(topic);
                     isOwnClosed = undoneClosures.getAndDecrement() <= 0;
                     yield Response.ok();
                 }

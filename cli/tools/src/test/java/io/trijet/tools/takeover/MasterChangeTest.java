@@ -100,7 +100,7 @@ final class MasterChangeTest {
 
         assertExit(ExitCode.TRY_AGAIN, () -> old.reader().read());
         assertExit(ExitCode.TRY_AGAIN, () -> move(false));
-        assertExit(ExitCode.TRY_AGAIN, () -> rollback().begin());
+        assertExit(ExitCode.TRY_AGAIN, () -> rollback().begin(_ -> {}));
         assertExit(ExitCode.TRY_AGAIN, () -> watch(OLD).gate().close(old.reader(), Set.of()));
         assertExit(ExitCode.TRY_AGAIN, () -> watch(OLD).poll());
         assertExit(ExitCode.USAGE, () -> watch("misspelled").poll());
@@ -200,7 +200,7 @@ final class MasterChangeTest {
 
         assertThat(old.nameServers)
                 .allSatisfy(one -> assertThat(one.values.reported("T")).contains("broker-a:4"));
-        assertThat(rollback().begin()).isEmpty();
+        assertThat(rollback().begin(_ -> {})).isEmpty();
         assertThat(old.trijet.permission).isEqualTo(Permission.READ_WRITE);
     }
 

@@ -8,7 +8,10 @@ import io.trijet.protocol.body.TopicConfig;
 import io.trijet.tools.exit.Failure;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -18,6 +21,7 @@ final class RouteClosureTest {
 
     private final ElectingCluster old;
     private final ElectingCluster.Registry reopening;
+    private final List<String> progress = new ArrayList<>();
     private long nanos;
 
     RouteClosureTest() throws IOException {
@@ -32,8 +36,14 @@ final class RouteClosureTest {
     }
 
     private RouteClosure close() throws Failure {
-        var topics = List.of(TopicConfig.of("T", 4, Permission.READ_WRITE));
-        var routes = new RouteClosure(old.reader(), old.own(), topics, ROUTE_TTL, () -> nanos);
+        return close(List.of("T"));
+    }
+
+    private RouteClosure close(List<String> names) throws Failure {
+        var topics = names.stream()
+                .map(name -> TopicConfig.of(name, 4, Permission.READ_WRITE))
+                .toList();
+        var routes = new RouteClosure(old.reader(), old.own(), topics, ROUTE_TTL, () -> nanos, progress::add);
         assertThat(routes.close()).isTrue();
         return routes;
     }
@@ -54,6 +64,36 @@ final class RouteClosureTest {
         assertThat(reopening.isOwnClosed).isTrue();
         assertThat(isOverAfter(34, routes)).isFalse();
         assertThat(isOverAfter(1, routes)).isTrue();
+        assertThat(progress).singleElement().asString().contains("have reopened on", "waiting longer");
+    }
+
+    @Test
+    void a_closure_that_fails_after_the_sampled_topics_is_completed_and_waited_for() throws Exception {
+        var names = IntStream.range(0, 12).mapToObj(i -> "T" + i).toList();
+        var routes = close(names);
+
+        reopening.isOwnClosed = false;
+        reopening.closedTopics.clear();
+        reopening.failingTopics = Set.of("T11");
+        assertThat(isOverAfter(35, routes)).isFalse();
+        assertThat(reopening.isOwnClosed).isTrue();
+
+        reopening.failingTopics = Set.of();
+        assertThat(isOverAfter(1, routes)).isFalse();
+        assertThat(reopening.closedTopics).containsExactlyInAnyOrderElementsOf(names);
+        assertThat(isOverAfter(34, routes)).isFalse();
+        assertThat(isOverAfter(1, routes)).isTrue();
+    }
+
+    @Test
+    void an_outage_of_a_name_server_is_reported_once() throws Exception {
+        var routes = close();
+
+        reopening.kill();
+        assertThat(isOverAfter(1, routes)).isFalse();
+        assertThat(isOverAfter(34, routes)).isTrue();
+
+        assertThat(progress).singleElement().asString().startsWith("warning: cannot keep the routes closed on");
     }
 
     @Test
@@ -63,6 +103,7 @@ final class RouteClosureTest {
 
         assertThat(isOverAfter(104, routes)).isFalse();
         assertThat(isOverAfter(1, routes)).isTrue();
+        assertThat(progress).last().asString().contains("did not stay closed within 105 s", "sends may fail");
     }
 
     @Test
@@ -106,7 +147,7 @@ final class RouteClosureTest {
     void a_rollback_closes_the_routes_again_before_it_closes_the_topic() throws Exception {
         reopening.undoneClosures.set(1);
 
-        assertThat(new TakeoverRollback(old.reader(), old.own(), Duration.ZERO).begin())
+        assertThat(new TakeoverRollback(old.reader(), old.own(), Duration.ZERO).begin(progress::add))
                 .containsExactly("T");
 
         assertThat(old.nameServers).allMatch(one -> one.isOwnClosed);
