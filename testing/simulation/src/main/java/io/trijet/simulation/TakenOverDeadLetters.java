@@ -36,6 +36,7 @@ final class TakenOverDeadLetters {
     private final RandomGenerator chance;
     private final List<String> brokers;
     private boolean isOver;
+    private boolean isAnyAcknowledged;
     private int count;
     private int inFlightCount;
 
@@ -71,12 +72,20 @@ final class TakenOverDeadLetters {
 
     private void sendLater() {
         world.after(chance.nextLong(300 * RunPlan.MILLI), () -> {
-            if (isOver) return;
+            if (isSendingOver()) return;
             var broker = brokers.get(chance.nextInt(brokers.size()));
             inFlightCount++;
-            old.request(broker, send(broker, "dead-" + count++), _ -> inFlightCount--);
+            old.request(broker, send(broker, "dead-" + count++), answer -> {
+                inFlightCount--;
+                isAnyAcknowledged |= MirroredSite.isSuccess(answer);
+            });
             sendLater();
         });
+    }
+
+    /// Faults can fail every send. Without a dead letter, the copier creates no topic, and nothing is checked.
+    private boolean isSendingOver() {
+        return isOver && isAnyAcknowledged;
     }
 
     private SimulatedClient.RequestSpec send(String broker, String id) {
@@ -114,7 +123,9 @@ final class TakenOverDeadLetters {
 
     /// Checks the copied dead letters. Call after `repair`, once both clusters are healthy.
     void verify() {
-        old.await("the last dead letters arrive", () -> inFlightCount == 0 && copier.isStopped() && copier.isQuiet());
+        old.await(
+                "the last dead letters arrive",
+                () -> isSendingOver() && inFlightCount == 0 && copier.isStopped() && copier.isQuiet());
         var copies = copy();
         var originals = new TreeSet<String>();
         for (var broker : brokers) {

@@ -18,4 +18,13 @@ final class ThrottledSeedsTest {
         assertThat(result.reducedSizes()).containsKey("max-unacknowledged-bytes");
         assertThat(result.violations()).isEmpty();
     }
+
+    @Test
+    @Tag("long")
+    void a_takeover_copies_dead_letters_although_none_was_stored_during_the_faults() {
+        var result = SimulationRun.of(2602604, RunOptions.of(Optional.empty(), Main.FAULT_SECONDS * RunPlan.SECOND));
+
+        assertThat(result.plan().faults()).contains(Fault.MIRROR, Fault.LOW_LIMITS);
+        assertThat(result.violations()).isEmpty();
+    }
 }
