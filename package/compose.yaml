@@ -5,7 +5,7 @@
 name: trijet
 
 x-node: &node
-  image: trijet:0.3.0
+  image: trijet:0.4.0
   restart: on-failure
   stop_grace_period: 60s
   environment: &environment

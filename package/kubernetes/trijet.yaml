@@ -92,7 +92,7 @@ spec:
         # Copies secrets, which only the node's user may read, and the configuration, which must not change under a pod
         # that still has the previous image and volumes.
         - name: secret
-          image: trijet:0.3.0
+          image: trijet:0.4.0
           command:
             - bash
             - -ec
@@ -106,7 +106,7 @@ spec:
             - { name: run, mountPath: /run/trijet }
       containers:
         - name: trijet
-          image: trijet:0.3.0
+          image: trijet:0.4.0
           securityContext: { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: [ALL] } }
           env:
             - name: TRIJET_NODE

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # The image that './trijet package --image' builds, in your registry.
-image: trijet:0.3.0
+image: trijet:0.4.0
 # Empty: the Kubernetes default.
 imagePullPolicy: ""
 # For example [{name: registry}].

@@ -63,7 +63,11 @@ public final class FeatureLevel {
     /// The level that adds link reports, and the relaying of messages around broken links.
     public static final int RELAYS = 5;
 
-    public static final int NEWEST = ACCOUNTS;
+    /// The level that adds the records and requests with which a new leader learns how long ago a queue lock was
+    /// renewed.
+    public static final int LOCK_AGES = 6;
+
+    public static final int NEWEST = LOCK_AGES;
 
     private static final String FILE = "LEVEL";
 

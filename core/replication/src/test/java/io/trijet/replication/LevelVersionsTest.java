@@ -19,7 +19,7 @@ final class LevelVersionsTest {
     private static final int FIRST_LISTED_LEVEL = 4;
     /// The version that introduced each level, in order. Only append to this list.
     private static final List<Version> INTRODUCED_IN =
-            Stream.of("0.2.0", "0.3.0").map(Version::parse).toList();
+            Stream.of("0.2.0", "0.3.0", "0.4.0").map(Version::parse).toList();
 
     @Test
     void a_new_feature_level_needs_a_new_version() throws IOException {
