@@ -60,7 +60,7 @@
     <!-- The tags of the tests that Surefire leaves out. -->
     <excludedGroups>long</excludedGroups>
 
-    <netty.version>4.2.18.Final</netty.version>
+    <netty.version>4.2.21.Final</netty.version>
     <grpc.version>1.86.0</grpc.version>
     <!-- The one that gRPC asks for. -->
     <protobuf.version>3.25.9</protobuf.version>
@@ -75,7 +75,7 @@
     <nimbus-oidc.version>11.39</nimbus-oidc.version>
     <awssdk.version>2.57.8</awssdk.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <rocketmq.version>5.5.0</rocketmq.version>
+    <rocketmq.version>5.5.1</rocketmq.version>
     <rocketmq.grpc.version>5.2.2</rocketmq.grpc.version>
     <snakeyaml.version>2.7</snakeyaml.version>
 
