@@ -35,3 +35,10 @@ jobs:
       name: maven
       command: ./mvnw -B -ntp verify
       minutes: 120
+
+  advisories:
+    uses: ./.github/workflows/run.yml
+    with:
+      name: advisories
+      command: ./trijet package && package/advisories target/trijet-*-linux-x64.tar.gz
+      minutes: 30
