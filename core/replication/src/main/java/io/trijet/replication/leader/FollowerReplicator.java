@@ -49,6 +49,9 @@ public final class FollowerReplicator {
     private long logEndAtStreamStart;
     /// The follower's directory id when the current replication stream started.
     private Optional<String> streamDirectory = Optional.empty();
+    /// Where the follower's log and this one part, according to the current session's handshake; 0 if they share
+    /// nothing. Empty until the follower has responded.
+    private OptionalLong sharedEnd = OptionalLong.empty();
 
     private sealed interface Progress {
         default long link() {
@@ -102,6 +105,7 @@ public final class FollowerReplicator {
     /// Starts or restarts the replication session with a handshake.
     public void startHandshake() {
         sentNanos = parts.clock().nanos();
+        sharedEnd = OptionalLong.empty();
         progress = new Handshaking(context.sendHello(to));
     }
 
@@ -230,6 +234,7 @@ public final class FollowerReplicator {
         var common = SnapshotRule.commonPosition(log, log.terms(), state);
         if (common.isEmpty() && SnapshotRule.divergesAt(log.pointAt(log.startPosition()), state))
             common = OptionalLong.of(log.startPosition());
+        sharedEnd = OptionalLong.of(common.orElse(0));
         // Adopt the follower's safe end as far as both logs match. A checkpoint that the follower needs may be
         // impossible without it.
         if (common.isPresent()) parts.local().raiseSafe(Math.min(common.getAsLong(), state.safeEnd()));
@@ -388,6 +393,13 @@ public final class FollowerReplicator {
     /// previous disk.
     private boolean hasOtherDirectory() {
         return !streamDirectory.equals(parts.channel().directoryIdOf(to));
+    }
+
+    /// Returns true if the follower is known to lack a part of this log below `position`. The handshake suffices to
+    /// know that, because damage in this log may keep the stream from starting.
+    boolean endsBelow(long position) {
+        if (isStreaming()) return onDisk() < position;
+        return sharedEnd.isPresent() && sharedEnd.getAsLong() < position;
     }
 
     public boolean isStreaming() {

@@ -259,10 +259,9 @@ public final class LeaderRole implements ReplicaRole {
                 Math.min(parts.local().safeEnd(), end - parts.config().limits().retainedBytes()));
     }
 
-    /// Returns true if all followers are replicating, and none has reached `position`.
+    /// Returns true if every follower is known not to have reached `position`.
     public boolean isAheadOfAll(long position) {
-        return replicators.values().stream()
-                .allMatch(replicator -> replicator.isStreaming() && replicator.onDisk() < position);
+        return replicators.values().stream().allMatch(replicator -> replicator.endsBelow(position));
     }
 
     /// Returns true if every in-sync replica has the whole log on disk.

@@ -195,11 +195,12 @@ public final class RangeRepair {
             giveUp(corruptRange, kept.get());
             return;
         }
-        if (areAllReachable()) missing.add(corruptRange);
+        boolean isMissing = areAllReachable();
+        if (isMissing) missing.add(corruptRange);
         else missing.clear();
         report(
                 corruptRange,
-                "no reachable member has it: start the other members."
+                "no reachable member has it" + (isMissing ? "." : ": start the other members.")
                         + " Delete nothing on this node: it may hold the only replica");
         // Refresh the start positions of the other logs for the next attempt.
         membership.others().forEach(context::sendHello);

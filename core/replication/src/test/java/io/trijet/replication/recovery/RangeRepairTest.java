@@ -205,6 +205,37 @@ public final class RangeRepairTest {
         if (mode == ReplicationMode.SYNC) for (int i = 0; i < 3; i++) cluster.assertNothingLost(i);
     }
 
+    /// The leader cannot read the point at which its followers would continue, so replication never starts.
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void a_leader_whose_damage_spans_the_end_of_its_followers_logs_asks_for_another_one(int size) {
+        var cluster = filled(29, ReplicationMode.SYNC, size);
+        var former = cluster.member(0);
+        long shared = former.log().end();
+        for (int i = 1; i < size; i++) cluster.member(i).node.kill();
+        // Enough to displace the first of these records from the log's write buffer.
+        for (int i = 0; i < 500; i++) former.send(200);
+        cluster.run(100 * MILLI);
+        rotAt(cluster, 0, shared - 100);
+        rotAt(cluster, 0, shared + 100);
+        cluster.await("found", () -> !former.log().corruptRanges().isEmpty());
+        assertThat(former.log().corruptRanges())
+                .singleElement()
+                .matches(range -> range.before().position() < shared
+                        && shared < range.after().position());
+
+        for (int i = 1; i < size; i++) cluster.member(i).start();
+
+        cluster.await("advised", () -> former.replication().view().trouble().contains("'trijet promote NODE'"));
+        assertThat(cluster.promote(1, false)).isInstanceOf(PromoteOutcome.Promoted.class);
+        cluster.await("stopped to refetch its log", () -> !former.failures.isEmpty());
+        former.node.kill();
+        former.start();
+        cluster.awaitInSync(1);
+        cluster.assertSameBytes();
+        for (int i = 0; i < size; i++) cluster.assertNothingLost(i);
+    }
+
     @Test
     void what_both_lost_comes_from_nobody_and_nothing_is_served_instead() {
         var cluster = filled(24, ReplicationMode.SYNC, 2);
