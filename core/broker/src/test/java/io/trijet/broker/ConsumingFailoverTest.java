@@ -270,7 +270,7 @@ final class ConsumingFailoverTest {
         elected.node(2).start();
         elected.settle();
 
-        assertThat(rejected.code()).isEqualTo(ResponseCode.SYSTEM_ERROR);
+        assertThat(rejected.code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
         assertThat(line.answer(asked))
                 .hasValueSatisfying(
                         reported -> assertThat(number(reported, "offset")).isZero());

@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Requests that arrive while their shard has no leader and will elect one.
 class WaitingForLeaderTest {
@@ -283,6 +285,21 @@ class WaitingForLeaderTest {
 
         assertThat(client.await(number).code()).isZero();
         cluster.until(() -> stored(0) == 4);
+    }
+
+    /// Tools and the mirror take `SYSTEM_ERROR` to be permanent.
+    @ParameterizedTest
+    @ValueSource(ints = {RequestCode.GET_ACCOUNTS, RequestCode.GET_CONSUME_STATS})
+    void a_query_for_offsets_during_a_transfer_is_rejected_as_busy_and_succeeds_afterwards(int code) {
+        var client = client(0);
+        var fields = Fields.of("consumerGroup", "G", "topic", "T");
+        cluster.node(0).broker().transfer(TestCluster.SHARD, new NodeId("n1"), _ -> {});
+        cluster.pass(Duration.ofMillis(50));
+
+        assertThat(client.ask(code, fields).code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+
+        cluster.pass(TransferringReplication.TRY);
+        assertThat(client.ask(code, fields).code()).isEqualTo(ResponseCode.SUCCESS);
     }
 
     @Test

@@ -4,7 +4,9 @@ package io.trijet.protocol;
 /// Response codes under their official names (RocketMQ: `ResponseCode`).
 public final class ResponseCode {
     public static final int SUCCESS = 0;
+    /// Tools and the mirror do not retry after this code. A condition that ends by itself is `SYSTEM_BUSY`.
     public static final int SYSTEM_ERROR = 1;
+
     public static final int SYSTEM_BUSY = 2;
     public static final int REQUEST_CODE_NOT_SUPPORTED = 3;
     public static final int FLUSH_DISK_TIMEOUT = 10;

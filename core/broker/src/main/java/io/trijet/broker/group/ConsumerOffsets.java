@@ -124,7 +124,7 @@ public final class ConsumerOffsets {
     private <T> void whenSafe(Exchange exchange, Supplier<T> read, Consumer<T> report) {
         if (!appender.isOpen()) {
             if (exchange.request().command().needsLeader()) exchange.reroute();
-            else exchange.reject(ResponseCode.SYSTEM_ERROR, "leadership is changing on this node: retry shortly");
+            else exchange.reject(ResponseCode.SYSTEM_BUSY, "leadership is changing on this node: retry shortly");
             return;
         }
         if (!waiting.hasRoom(0)) {

@@ -127,7 +127,7 @@ public final class OffsetHandler implements Feature {
             }
             case StartOffsetRule.Unknown() ->
                 exchange.reject(
-                        ResponseCode.SYSTEM_ERROR,
+                        ResponseCode.SYSTEM_BUSY,
                         "no leader is available to determine where group " + request.group() + " starts in " + queue);
         }
     }
@@ -153,7 +153,7 @@ public final class OffsetHandler implements Feature {
     private void answerStart(String group, QueueKey queue, OptionalInt firstAdded, Exchange exchange) {
         if (firstAdded.isEmpty())
             exchange.reject(
-                    ResponseCode.SYSTEM_ERROR,
+                    ResponseCode.SYSTEM_BUSY,
                     "the start offset of group " + group + " in " + queue
                             + " depends on a broker name that is not responding; try again");
         else if (queue.queueId() >= firstAdded.getAsInt())
@@ -260,7 +260,7 @@ public final class OffsetHandler implements Feature {
                 replication.leadership() instanceof Leadership.Following && !offsets.answersWithoutLeader();
         if (isForAnother)
             exchange.reject(
-                    ResponseCode.SYSTEM_ERROR,
+                    ResponseCode.SYSTEM_BUSY,
                     "consumer offsets are kept by the leader, and this node is not the leader");
         return isForAnother;
     }

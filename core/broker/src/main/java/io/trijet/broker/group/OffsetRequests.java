@@ -39,7 +39,7 @@ public final class OffsetRequests {
         boolean leads = replication.leadership() instanceof Leadership.Leading;
         if (leads && leadership.isTermSafe()) return true;
         exchange.reject(
-                ResponseCode.SYSTEM_ERROR,
+                ResponseCode.SYSTEM_BUSY,
                 leads
                         ? "the queues' end offsets are not known yet: the leader's term has just begun; try again"
                         : "only the leader knows the queues' end offsets, and this node is not the leader");

@@ -307,7 +307,7 @@ public final class RequestProcessor {
     private void serveWithoutLeader(ArrivedRequest request) {
         boolean isElected = context.config().electsLeaders();
         if (isElected && request.command().by() == By.PRESENT_LEADER)
-            request.reject(ResponseCode.SYSTEM_ERROR, "there is currently no leader: retry shortly");
+            request.reject(ResponseCode.SYSTEM_BUSY, "there is currently no leader: retry shortly");
         else if (isElected && (!isLeaving || awaitsSuccessor(request))) park(request);
         else if (isServing.getAsBoolean()) serveHere(request);
         else turnAway(request);
