@@ -90,6 +90,11 @@ final class PopRules {
         return wasAhead ? nowMillis : Math.max(nowMillis, before.poppedMillis() + 1);
     }
 
+    /// Returns true if the first unacknowledged message of a queue was popped under this attempt id.
+    static boolean isHeldBy(QueueDeliveries given, String attemptId) {
+        return !given.isEmpty() && given.all().iterator().next().attemptId().equals(attemptId);
+    }
+
     /// Decides which messages an ordered pop may take. A queue belongs to one consumer until all messages that it
     /// popped are acknowledged or their invisible time expires.
     static Turn turn(QueueDeliveries given, String attemptId, long nowMillis) {

@@ -7,10 +7,13 @@ import io.trijet.cluster.config.Limit;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.shard.ShardContext;
+import io.trijet.shard.state.QueueDeliveries;
 import io.trijet.shard.state.RetryQueues;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.QueueKey;
+import java.util.Map;
+import java.util.OptionalInt;
 
 /// Runs the steps of a pop's search. In each queue it first takes the messages whose invisible time has expired, then
 /// new ones.
@@ -43,18 +46,37 @@ final class PopSource {
     PopSearch search(PendingPop pop, GroupConfig group) {
         var request = pop.request();
         var topic = parts.topics().find(request.topic());
+        var held = heldQueueIndex(request);
+        if (held.isPresent()) return new PopSearch(pop, held.getAsInt(), false);
         if (topic == null
                 || pop.onlyReports()
                 || !PriorityRule.isByPriority(
                         request, topic, group, context.environment().randomness()))
             return new PopSearch(pop, turn++, false);
-        var given = machine.state()
-                .deliveriesOf(request.group())
-                .subMap(new QueueKey(topic.name(), 0), new QueueKey(topic.name(), Integer.MAX_VALUE));
+        var given = deliveriesOf(request);
         long nowMillis = parts.timers().clock().wallMillis();
         // A lasting backlog would otherwise keep the search from ever reaching the retry queues.
         boolean isOverdue = PriorityRule.isOverdue(given.values(), nowMillis) || retries.hasAnyWork(request, nowMillis);
         return new PopSearch(pop, isOverdue ? topic.readQueues() : 0, true);
+    }
+
+    /// Returns the index of the queue that an ordered pop holds under its attempt id. Such a pop repeats one whose
+    /// response was lost. If it ended at another queue, its client would never use that id again.
+    private OptionalInt heldQueueIndex(Request.Pop pop) {
+        if (!pop.ordered() || pop.attemptId().isEmpty() || pop.queueId() >= 0) return OptionalInt.empty();
+        for (var each : deliveriesOf(pop).entrySet()) {
+            if (!PopRules.isHeldBy(each.getValue(), pop.attemptId())) continue;
+            int id = each.getKey().queueId();
+            return OptionalInt.of(
+                    RetryQueues.isAlias(each.getKey()) ? ownQueueCount(pop) + id - RetryQueues.FIRST_ALIAS : id);
+        }
+        return OptionalInt.empty();
+    }
+
+    private Map<QueueKey, QueueDeliveries> deliveriesOf(Request.Pop pop) {
+        return machine.state()
+                .deliveriesOf(pop.group())
+                .subMap(new QueueKey(pop.topic(), 0), new QueueKey(pop.topic(), Integer.MAX_VALUE));
     }
 
     /// Runs one step of a search. If `mayTakeNew` is false, it finds only redeliveries.
