@@ -160,7 +160,10 @@ public final class Sessions {
         var group = catalog.get().whole().group(name);
         var settings = wanted.hasPublishing()
                 ? rules.producer(wanted)
-                : rules.consumer(wanted, group == null ? GroupConfig.named(name) : group);
+                : rules.consumer(
+                        wanted,
+                        group == null ? GroupConfig.named(name) : group,
+                        stream.call.caller().language());
         if (settings.equals(stream.sent)) return;
         stream.sent = settings;
         stream.call.send(TelemetryCommand.newBuilder()

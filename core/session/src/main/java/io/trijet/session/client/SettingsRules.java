@@ -8,6 +8,7 @@ import io.trijet.grpc.wire.Metric;
 import io.trijet.grpc.wire.RetryPolicy;
 import io.trijet.grpc.wire.Settings;
 import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.name.Language;
 import io.trijet.session.call.Times;
 import io.trijet.shard.timer.DelayRules;
 import java.util.function.Supplier;
@@ -36,7 +37,7 @@ public record SettingsRules(int maxBodyBytes, Supplier<DelayLimits> delays) {
         return settings.build();
     }
 
-    Settings consumer(Settings wanted, GroupConfig group) {
+    Settings consumer(Settings wanted, GroupConfig group, Language language) {
         var pauses = CustomizedBackoff.newBuilder();
         for (long millis : DelayRules.retryMillis(group, delays.get())) pauses.addNext(Times.duration(millis));
         var settings = wanted.toBuilder()
@@ -46,8 +47,14 @@ public record SettingsRules(int maxBodyBytes, Supplier<DelayLimits> delays) {
                 .setMetric(Metric.getDefaultInstance());
         settings.getSubscriptionBuilder()
                 .setFifo(group.orderly())
-                .setReceiveBatchSize(BATCH)
+                .setReceiveBatchSize(batchSize(group, language))
                 .setLongPollingTimeout(Times.duration(POLL_MILLIS));
         return settings.build();
+    }
+
+    /// Returns how many messages a push consumer receives at a time. The Go client continues with its batch while
+    /// a failed message waits for its retry, so it keeps the order only with single messages.
+    private static int batchSize(GroupConfig group, Language language) {
+        return group.orderly() && language == Language.GO ? 1 : BATCH;
     }
 }

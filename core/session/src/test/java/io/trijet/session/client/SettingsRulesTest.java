@@ -12,6 +12,7 @@ import io.trijet.grpc.wire.Settings;
 import io.trijet.grpc.wire.Subscription;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.json.Json;
+import io.trijet.protocol.name.Language;
 import io.trijet.session.call.Times;
 import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
@@ -53,7 +54,7 @@ final class SettingsRulesTest {
                 .setClientType(ClientType.PUSH_CONSUMER)
                 .setSubscription(Subscription.getDefaultInstance())
                 .build();
-        var usual = RULES.consumer(wanted, GroupConfig.named("g"));
+        var usual = RULES.consumer(wanted, GroupConfig.named("g"), Language.JAVA);
         assertThat(usual.getBackoffPolicy().getMaxAttempts()).isEqualTo(17);
         assertThat(usual.getBackoffPolicy().getCustomizedBackoff().getNextList())
                 .hasSize(18)
@@ -64,13 +65,15 @@ final class SettingsRulesTest {
         assertThat(usual.getSubscription().getLongPollingTimeout()).isEqualTo(Times.duration(5000));
 
         var orderly = RULES.consumer(
-                wanted, group("{\"groupName\":\"g\",\"consumeMessageOrderly\":true,\"retryMaxTimes\":3}"));
+                wanted,
+                group("{\"groupName\":\"g\",\"consumeMessageOrderly\":true,\"retryMaxTimes\":3}"),
+                Language.JAVA);
         assertThat(orderly.getSubscription().getFifo()).isTrue();
         assertThat(orderly.getBackoffPolicy().getMaxAttempts()).isEqualTo(4);
     }
 
     private static List<Long> delaysMillis(GroupConfig group, DelayLimits limits) {
-        var settings = new SettingsRules(1, () -> limits).consumer(Settings.getDefaultInstance(), group);
+        var settings = new SettingsRules(1, () -> limits).consumer(Settings.getDefaultInstance(), group, Language.JAVA);
         return settings.getBackoffPolicy().getCustomizedBackoff().getNextList().stream()
                 .map(Times::millis)
                 .toList();
