@@ -39,6 +39,9 @@ final class ConfigurationFiles implements SettingsReader {
     private static final TransactionLimits CHECKS =
             new TransactionLimits(Duration.ofSeconds(1), Duration.ofSeconds(2), 1000);
 
+    private static final NameServerSettings BALANCED =
+            new NameServerSettings(false, "", Optional.of(SimulatedBalancer.ADDRESS));
+
     private final World world;
     private final RunPlan plan;
     private final DrawnSizes sizes;
@@ -64,6 +67,7 @@ final class ConfigurationFiles implements SettingsReader {
 
     /// Returns the settings for a process that is starting on the given node.
     LiveSettings read(NodeId node) {
+        if (plan.faults().contains(Fault.EVERYDAY)) return new LiveSettings(balancedDefaults(), this);
         var drawn = new DrawnSettings(sizes, node, plan.faults());
         // The checks of a forced recovery look for messages in the truncated tails.
         var storage = drawn.storage(storage(), plan.faults().contains(Fault.LOST_MAJORITY));
@@ -73,6 +77,13 @@ final class ConfigurationFiles implements SettingsReader {
         if (!files.containsKey(node) || chance.nextBoolean())
             files.put(node, plan.keeping().varied(chance, plan.segmentBytes()));
         return new LiveSettings(common.with(files.getOrDefault(node, common.retention())), this);
+    }
+
+    /// Returns the default settings behind a load balancer, except for the plan's segment size and retention.
+    private Settings balancedDefaults() {
+        return Settings.defaults(StorageConfig.withSegments(plan.segmentBytes()), plan.flush())
+                .with(BALANCED)
+                .with(plan.keeping().limits());
     }
 
     /// Returns the settings shared by all nodes. With short retention, indexes and checkpoints are saved often,
@@ -89,8 +100,7 @@ final class ConfigurationFiles implements SettingsReader {
             return usual.with(DaysScenario.CHECKS).with(limits);
         // Replicas stay where they are, so that the checks know each shard's quorum.
         if (plan.faults().contains(Fault.PARTIAL_PARTITION))
-            return usual.with(new NameServerSettings(false, "", Optional.of(SimulatedBalancer.ADDRESS)))
-                    .with(limits.with(Limit.REPAIR_AFTER, Duration.ofDays(1)));
+            return usual.with(BALANCED).with(limits.with(Limit.REPAIR_AFTER, Duration.ofDays(1)));
         var keeping = plan.keeping();
         if (!keeping.isShort()) return usual.with(CHECKS).with(limits);
         var replication = usual.replication();

@@ -121,6 +121,16 @@ enum Fault {
 
     /// Links stay cut while clients behind a load balancer must make progress (`PartitionScenario`).
     PARTIAL_PARTITION,
+
+    /// The default cluster behind HAProxy has one fault or planned action at a time, and no message may be late
+    /// (`EverydayScenario`).
+    EVERYDAY,
+
+    /// Only with `EVERYDAY`: consumers are replaced by new processes, and shut down cleanly.
+    DEPLOY_CONSUMER,
+
+    /// Only with `EVERYDAY`: consumers are killed, and new processes replace them.
+    KILL_CONSUMER,
     /// Two clusters with mirrors between them, and applications that switch over and back (`MirrorRun`).
     MIRROR,
     /// An option, never drawn at random: the run has only the requested kinds of faults, and each occurs more
@@ -182,8 +192,18 @@ enum Fault {
         return switch (this) {
             case OLD_COPY, ROT, ROT_LIVE, STALE_SECTOR, MISDIRECTED_WRITE, UNREADABLE_SECTOR ->
                 (mode == ReplicationMode.SYNC || mode == ReplicationMode.RAFT) && keepsPages;
-            case WIPE, CHANGE_VOTERS, ADD_SHARD, VERSION_5, USERS, ZONES, LOST_MAJORITY, MIRROR, PARTIAL_PARTITION ->
-                mode == ReplicationMode.RAFT && keepsPages;
+            case WIPE,
+                    CHANGE_VOTERS,
+                    ADD_SHARD,
+                    VERSION_5,
+                    USERS,
+                    ZONES,
+                    LOST_MAJORITY,
+                    MIRROR,
+                    PARTIAL_PARTITION,
+                    EVERYDAY,
+                    DEPLOY_CONSUMER,
+                    KILL_CONSUMER -> mode == ReplicationMode.RAFT && keepsPages;
             case POWER_CUT, BLACKOUT, CRASH_IN_CALL, FORCE_ERROR, WRITE_ERROR, DISK_FULL -> keepsPages;
             case FAILING_CONSUMERS, FLOOD, DAYS, DRILLS, APPLICATIONS ->
                 (mode == ReplicationMode.RAFT || mode == ReplicationMode.SINGLE) && flush == FlushMode.SYNC;

@@ -26,6 +26,7 @@ final class FaultMix {
             Map.entry(Fault.DAYS, 7),
             Map.entry(Fault.DRILLS, 10),
             Map.entry(Fault.EDIT_SETTINGS, 33),
+            Map.entry(Fault.EVERYDAY, 0),
             Map.entry(Fault.FAILING_CONSUMERS, 25),
             Map.entry(Fault.FLOOD, 12),
             Map.entry(Fault.FOCUSED, 0),
@@ -51,6 +52,7 @@ final class FaultMix {
             Fault.COLD_DISK,
             Fault.DAYS,
             Fault.DRILLS,
+            Fault.EVERYDAY,
             Fault.FAILING_CONSUMERS,
             Fault.FLOOD,
             Fault.LASTING_CUT,
@@ -114,6 +116,7 @@ final class FaultMix {
     private static void removeConflicts(Set<Fault> chosen) {
         if (chosen.contains(Fault.MIRROR)) chosen.retainAll(MirrorRun.FAULTS);
         ScenarioRun.scenario(chosen).map(ScenarioRun::faultsOf).ifPresent(chosen::retainAll);
+        if (!chosen.contains(Fault.EVERYDAY)) chosen.removeAll(Set.of(Fault.DEPLOY_CONSUMER, Fault.KILL_CONSUMER));
         if (chosen.contains(Fault.UPGRADE)) chosen.removeIf(Fault::needsNewVersion);
         if (chosen.contains(Fault.LOST_MAJORITY)) chosen.removeIf(Fault::needsMajority);
         if (!chosen.contains(Fault.VERSION_5) && !chosen.contains(Fault.DRILLS)) chosen.remove(Fault.USERS);

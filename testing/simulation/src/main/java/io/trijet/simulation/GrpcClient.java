@@ -68,11 +68,16 @@ final class GrpcClient {
     private boolean isRunning = true;
 
     GrpcClient(SimulatedCluster cluster, NodeId machine, String id, Optional<Credentials> user) {
+        this(cluster, machine, id, user, List.of(Sdk.values()));
+    }
+
+    /// Creates a client that mimics one of the given SDKs.
+    GrpcClient(SimulatedCluster cluster, NodeId machine, String id, Optional<Credentials> user, List<Sdk> sdks) {
         this.cluster = cluster;
         this.machine = machine;
         this.id = id;
         chance = cluster.world().random("version 5 client " + machine + " " + id + " " + user.map(Credentials::user));
-        sdk = Sdk.values()[chance.nextInt(Sdk.values().length)];
+        sdk = sdks.get(chance.nextInt(sdks.size()));
         headers = SimulatedUsers.headers(id, sdk.name(), user);
     }
 

@@ -17,7 +17,7 @@ import java.util.Set;
 final class ScenarioRun {
     /// The scenarios in order of precedence: a seed that draws several runs the first.
     static final List<Fault> SCENARIOS =
-            List.of(Fault.DAYS, Fault.FLOOD, Fault.DRILLS, Fault.APPLICATIONS, Fault.PARTIAL_PARTITION);
+            List.of(Fault.DAYS, Fault.FLOOD, Fault.DRILLS, Fault.APPLICATIONS, Fault.PARTIAL_PARTITION, Fault.EVERYDAY);
 
     private static final int MAX_VIOLATIONS = 5;
 
@@ -37,6 +37,11 @@ final class ScenarioRun {
 
     /// Returns the kinds of faults allowed in the given scenario.
     static Set<Fault> faultsOf(Fault scenario) {
+        if (scenario == Fault.EVERYDAY) {
+            var kinds = EnumSet.of(scenario, Fault.LOOPS);
+            for (var event : EverydayEvent.values()) kinds.addAll(event.faults);
+            return kinds;
+        }
         var kinds = EnumSet.of(scenario, Fault.LOOPS, Fault.COLD_DISK, Fault.KILL, Fault.POWER_CUT, Fault.BLACKOUT);
         if (scenario == Fault.FLOOD)
             kinds.addAll(Set.of(Fault.LEAVE, Fault.PAUSE, Fault.CUT, Fault.RESET, Fault.PROMOTE));
@@ -79,6 +84,7 @@ final class ScenarioRun {
         else if (faults.contains(Fault.FLOOD)) new FloodScenario(stage).run();
         else if (faults.contains(Fault.DRILLS)) new DrillScenario(stage).run();
         else if (faults.contains(Fault.PARTIAL_PARTITION)) new PartitionScenario(stage).run(this::violated);
+        else if (faults.contains(Fault.EVERYDAY)) new EverydayScenario(stage, this::violated).run();
         else new ApplicationScenario(stage, this::violated).run();
     }
 

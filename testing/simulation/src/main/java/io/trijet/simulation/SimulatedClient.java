@@ -231,7 +231,7 @@ final class SimulatedClient {
     private record Waiting(Consumer<Reply> whenDone, Lane.Timer timer) {}
 
     /// The node's end of a connection: passes frames to the broker as `server` does.
-    private static final class ServerEnd implements SimulatedConnection.Server {
+    static final class ServerEnd implements SimulatedConnection.Server {
         private final SimulatedMember member;
         private final FrameStream incoming = new FrameStream();
         private final int shard;

@@ -60,6 +60,10 @@ enum Situation {
     QUORUMS_ON_BOTH_SIDES(In.RAFT),
     BEHIND_HAPROXY(In.RAFT),
     BEHIND_KUBERNETES_SERVICE(In.RAFT),
+    CONSUMERS_DEPLOYED(In.RAFT),
+    CONSUMERS_KILLED(In.RAFT),
+    /// A node was killed right after it had sent a consumer away.
+    KILLED_AFTER_GO_AWAY(In.RAFT),
     ISOLATED(In.REPLICATED),
     CONNECTION_RESET(In.REPLICATED),
     FORCE_FAILED,

@@ -12,8 +12,14 @@ import java.util.stream.Stream;
 
 /// Counts situations, seen by the simulator (`Situation`) and by the nodes (their fault metrics).
 final class Situations {
-    /// The situations that a mixed suite reaches too rarely. `PartitionSeedsTest` requires them of its own seeds.
-    private static final Set<Situation> RARE = Set.of(Situation.QUORUMS_ON_BOTH_SIDES, Situation.RELAY_LOST);
+    /// The situations that a mixed suite reaches too rarely. `PartitionSeedsTest` and `EverydaySeedsTest` require
+    /// them of their own seeds.
+    private static final Set<Situation> RARE = Set.of(
+            Situation.QUORUMS_ON_BOTH_SIDES,
+            Situation.RELAY_LOST,
+            Situation.CONSUMERS_DEPLOYED,
+            Situation.CONSUMERS_KILLED,
+            Situation.KILLED_AFTER_GO_AWAY);
 
     private final EnumMap<Situation, Long> met = new EnumMap<>(Situation.class);
     private final TreeMap<String, Long> counted = new TreeMap<>();

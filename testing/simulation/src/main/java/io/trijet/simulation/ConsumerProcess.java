@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+/// One process of an `EverydayGroup`.
+sealed interface ConsumerProcess permits RemotingConsumerProcess, GrpcConsumerProcess {
+    void start();
+
+    /// Returns true if the process has asked for messages wherever it should.
+    boolean isConsuming();
+
+    /// Shuts the process down cleanly after the delay.
+    void stopAfter(long millis);
+
+    /// Ends the process as SIGKILL does, and excuses the waits that this imposes on its group.
+    void kill();
+
+    boolean hasExited();
+}

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+import java.util.Set;
+
+/// The faults and planned actions of an `EverydayScenario`. A seed draws from those whose kinds of faults it has.
+enum EverydayEvent {
+    NODE_KILLED(Situation.KILLED, Fault.KILL),
+    /// The process stops, and either continues or is killed by the watchdog.
+    NODE_HANGS(Situation.PAUSED, Fault.PAUSE),
+    LINK_CUT(Situation.LINK_CUT, Fault.CUT),
+    /// A node dies, and returns with an empty disk to logs that retention has cut.
+    DISK_REPLACED(Situation.DISK_WIPED, Fault.WIPE),
+    NODE_DRAINED(Situation.RETIRED, Fault.LEAVE),
+    LEADER_TRANSFERRED(Situation.TRANSFERRED, Fault.PROMOTE),
+    /// Each group gets a new process, and an old one shuts down cleanly.
+    CONSUMERS_DEPLOYED(Situation.CONSUMERS_DEPLOYED, Fault.DEPLOY_CONSUMER),
+    /// Each group loses a process, which is replaced.
+    CONSUMERS_KILLED(Situation.CONSUMERS_KILLED, Fault.KILL_CONSUMER),
+    /// Leaders change repeatedly while the locks of killed consumers last.
+    CONSUMERS_KILLED_BEFORE_TRANSFERS(Situation.CONSUMERS_KILLED, Fault.KILL_CONSUMER, Fault.PROMOTE),
+    /// A node that has lost leadership sends a consumer away, and is killed.
+    NODE_KILLED_AFTER_GO_AWAY(Situation.KILLED, Fault.KILL, Fault.PROMOTE);
+
+    final Situation situation;
+
+    @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable.
+    final Set<Fault> faults;
+
+    EverydayEvent(Situation situation, Fault... faults) {
+        this.situation = situation;
+        this.faults = Set.of(faults);
+    }
+
+    boolean isPlanned() {
+        return this == NODE_DRAINED || this == LEADER_TRANSFERRED || this == CONSUMERS_DEPLOYED;
+    }
+}

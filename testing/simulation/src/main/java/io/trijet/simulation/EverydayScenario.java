@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+import io.trijet.environment.NodeId;
+import io.trijet.protocol.message.MessageProperties;
+import io.trijet.simulation.checker.LogGrowth;
+import io.trijet.simulation.checker.QueueId;
+import io.trijet.simulation.checker.SendOutcome;
+import io.trijet.simulation.checker.Violation;
+import io.trijet.storage.Retention;
+import io.trijet.world.LinkQuality;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// The scenario of `Fault.EVERYDAY`: the default cluster behind HAProxy has light traffic, and one `EverydayEvent` at a
+/// time. Every message must reach each consumer group within 10 s of a fault, and otherwise within 3 s. See decision
+/// 133.
+final class EverydayScenario {
+    static final long PLANNED_LIMIT_NANOS = 3 * RunPlan.SECOND;
+    private static final long FAULT_LIMIT_NANOS = 10 * RunPlan.SECOND;
+
+    /// The only settings that differ from the defaults. They let a run begin with logs that retention has cut, and
+    /// keep several minutes of its traffic.
+    static final long SEGMENT_BYTES = 256 << 10;
+
+    static final RetentionPlan RETENTION = RetentionPlan.byLimits(
+            Retention.Limits.DEFAULT.keep(), 4 * SEGMENT_BYTES, RetentionPlan.EVERYTHING.forReplicasBytes());
+
+    private static final int EVENT_COUNT = 2;
+
+    /// How long a fault can have effects after its repair: until every client has sent its next heartbeat.
+    private static final long AFTERMATH_MILLIS = 32_000;
+
+    private static final String OLD_TOPIC = "history";
+
+    private final ScenarioCluster stage;
+    private final SimulatedCluster cluster;
+    private final Consumer<Violation> violated;
+    private final List<EverydayGroup> groups;
+    private final EverydayProducer producer;
+    private final EverydayActions actions;
+
+    /// Forms the cluster, with its topic and groups.
+    EverydayScenario(ScenarioCluster stage, Consumer<Violation> violated) throws IOException {
+        this.stage = stage;
+        this.violated = violated;
+        cluster = stage.cluster;
+        stage.form();
+        createTopic();
+        long delayNanos = 50_000L << stage.chance.nextInt(3);
+        cluster.network().quality(LinkQuality.PERFECT.withDelay(delayNanos, delayNanos));
+        var balancer = new SimulatedHaproxy(cluster);
+        groups = Stream.of(EverydayGroup.Kind.values())
+                .map(kind -> new EverydayGroup(stage, balancer, kind, this::report))
+                .toList();
+        var version = stage.any(List.of(JavaClientVersion.values()));
+        producer = new EverydayProducer(
+                new JavaRemotingClient(cluster, balancer, "producer", version), cluster.situations(), this::sent);
+        actions = new EverydayActions(stage, producer, groups);
+    }
+
+    private void createTopic() {
+        var setup = new TopicSetup(
+                new SimulatedClient(cluster, new NodeId("setup")),
+                List.of(EverydayProducer.TOPIC),
+                "",
+                EverydayProducer.QUEUES_PER_SHARD,
+                Stream.of(EverydayGroup.Kind.values()).map(EverydayGroup.Kind::config));
+        setup.start();
+        stage.await("topics and groups are created", setup::isDone);
+    }
+
+    void run() {
+        new InvariantWatcher(cluster, new LogGrowth(), () -> false, this::report).start();
+        try {
+            perform(drawEvents());
+        } catch (LivenessChecks.Unmet unmet) {
+            judgeDelays();
+            report(unmet.violation());
+        }
+    }
+
+    private List<EverydayEvent> drawEvents() {
+        var possible = Stream.of(EverydayEvent.values())
+                .filter(event -> cluster.plan().faults().containsAll(event.faults))
+                .toList();
+        if (possible.isEmpty()) return List.of();
+        return Stream.generate(() -> stage.any(possible)).limit(EVENT_COUNT).toList();
+    }
+
+    private void perform(List<EverydayEvent> events) {
+        if (events.contains(EverydayEvent.DISK_REPLACED)) ageLogs();
+        startClients();
+        events.forEach(this::undergo);
+        producer.stop();
+        awaitDeliveries();
+        producer.exit();
+        for (var group : groups) group.running().forEach(ConsumerProcess::kill);
+        stage.finish();
+    }
+
+    /// Fills the logs until retention has cut each replica.
+    private void ageLogs() {
+        stage.create(OLD_TOPIC, "");
+        var caller = new SimulatedClient(cluster, new NodeId(OLD_TOPIC));
+        for (var shard : cluster.shards()) {
+            var request = ClientRequests.send(
+                    new QueueId(shard, OLD_TOPIC, 0), OLD_TOPIC, (int) SEGMENT_BYTES * 7 / 8, MessageProperties.NONE);
+            for (long bytes = 0; bytes <= RETENTION.limits().maxBytes() + SEGMENT_BYTES; bytes += SEGMENT_BYTES) {
+                var leader = stage.leader(shard);
+                SimulatedClient.Reply reply = stage.result(then -> caller.request(leader, request, then));
+                stage.expect("a large message is stored", SendProtocol.outcome(reply), SendOutcome.OK);
+            }
+        }
+        caller.disconnect();
+        stage.await("retention cuts the logs", () -> cluster.members().stream().allMatch(this::hasCutLogs));
+    }
+
+    private boolean hasCutLogs(SimulatedMember member) {
+        return cluster.shards().stream()
+                .allMatch(shard -> member.replicas()
+                        .positions(shard)
+                        .filter(positions -> positions.start() > 0)
+                        .isPresent());
+    }
+
+    private void startClients() {
+        // The load balancer finds the leaders, which have spread over the nodes.
+        stage.pass(3_000);
+        for (int process = 0; process < 2; process++) groups.forEach(EverydayGroup::startProcess);
+        stage.await("consumers start", () -> groups.stream().allMatch(EverydayGroup::isConsuming));
+        producer.start();
+        stage.pass(stage.chance.nextLong(2_000, 5_000));
+    }
+
+    private void undergo(EverydayEvent event) {
+        if (!event.isPlanned()) limit(FAULT_LIMIT_NANOS);
+        actions.perform(event);
+        stage.awaitHealthy();
+        stage.pass(event.isPlanned() ? stage.chance.nextLong(4_000, 10_000) : AFTERMATH_MILLIS);
+        awaitDeliveries();
+        limit(PLANNED_LIMIT_NANOS);
+    }
+
+    private void limit(long nanos) {
+        for (var group : groups) group.checks.delays.limit(nanos);
+    }
+
+    private void sent(String id, QueueId queue) {
+        for (var group : groups) group.checks.delays.sent(id, queue, stage.world.nanos());
+    }
+
+    /// Waits for the messages that have been sent so far, so that a violation states the whole delay.
+    private void awaitDeliveries() {
+        long now = stage.world.nanos();
+        stage.await(
+                "every group receives every message",
+                () -> groups.stream().allMatch(group -> group.checks.delays.hasReceivedAllSentBefore(now)));
+        judgeDelays();
+    }
+
+    private void judgeDelays() {
+        for (var group : groups)
+            group.checks.delays.takeViolation(stage.world.nanos()).ifPresent(this::report);
+    }
+
+    private void report(Violation violation) {
+        violated.accept(new Violation(violation.check(), violation.what() + " (" + actions + ")"));
+    }
+}

@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.message.StoredMessage;
+import io.trijet.simulation.checker.QueueId;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/// A queue that is assigned to a `RemotingConsumerProcess`: its pulls, its offset and, in an ordered group, its lock
+/// (RocketMQ: `ProcessQueue`). The listener takes no time. Owned by the simulator's thread.
+final class PulledQueue {
+    /// How long the client relies on a lock after it was granted or renewed.
+    static final long TRUST_NANOS = 30 * RunPlan.SECOND;
+
+    private static final long BACKOFF_MILLIS = 1_000;
+    private static final long RELOCK_MILLIS = 3_000;
+
+    final QueueId queue;
+    private final GroupRequests requests;
+    private final JavaRemotingClient client;
+    private final GroupChecks checks;
+    private final LongSupplier subscriptionVersion;
+    private final ArrayDeque<StoredMessage> cached = new ArrayDeque<>();
+    private long pullOffset;
+    private long lastPullMillis;
+    private long trustedUntilNanos;
+    private boolean isLocked;
+    private boolean isRelocking;
+    private boolean isDropped;
+
+    PulledQueue(
+            GroupRequests requests, GroupChecks checks, QueueId queue, long offset, LongSupplier subscriptionVersion) {
+        this.requests = requests;
+        this.checks = checks;
+        this.queue = queue;
+        this.subscriptionVersion = subscriptionVersion;
+        client = requests.client();
+        pullOffset = offset;
+        lastPullMillis = ClientRequests.wallMillis(client.world);
+        if (checks.isOrdered) onLockResult(true);
+    }
+
+    void pull() {
+        if (isDropped) return;
+        lastPullMillis = ClientRequests.wallMillis(client.world);
+        if (checks.isOrdered && !isLocked) client.after(BACKOFF_MILLIS, this::pull);
+        else requests.pull(queue, pullOffset, offset(), subscriptionVersion.getAsLong(), this::pulled);
+    }
+
+    private void pulled(Optional<Frame> response) {
+        if (isDropped) return;
+        switch (response.map(Frame::code).orElse(ResponseCode.SYSTEM_ERROR)) {
+            case ResponseCode.SUCCESS,
+                    ResponseCode.PULL_NOT_FOUND,
+                    ResponseCode.PULL_RETRY_IMMEDIATELY,
+                    ResponseCode.PULL_OFFSET_MOVED -> {
+                cached.addAll(ClientRequests.messages(response.orElseThrow()));
+                pullOffset = SimulatedConsumer.number(response.orElseThrow(), "nextBeginOffset");
+                consume();
+                client.after(0, this::pull);
+            }
+            default -> client.after(BACKOFF_MILLIS, this::pull);
+        }
+    }
+
+    private void consume() {
+        if (isDropped || cached.isEmpty()) return;
+        if (checks.isOrdered && client.world.nanos() >= trustedUntilNanos) {
+            relock();
+            return;
+        }
+        for (var message : cached) checks.consumed(client.id, ClientRequests.id(message), queue, message.queueOffset());
+        cached.clear();
+    }
+
+    private void relock() {
+        if (isRelocking) return;
+        isRelocking = true;
+        requests.lock(List.of(queue), held -> {
+            boolean isHeld = held.orElse(List.of()).contains(queue);
+            if (isHeld) onLockResult(true);
+            client.after(isHeld ? 0 : RELOCK_MILLIS, () -> {
+                isRelocking = false;
+                consume();
+            });
+        });
+    }
+
+    void onLockResult(boolean isHeld) {
+        if (isDropped) return;
+        isLocked = isHeld;
+        trustedUntilNanos = isHeld ? client.world.nanos() + TRUST_NANOS : 0;
+        checks.trusts(client.id, queue, trustedUntilNanos);
+    }
+
+    /// Returns the offset of the first message that is not consumed.
+    private long offset() {
+        return cached.isEmpty() ? pullOffset : cached.getFirst().queueOffset();
+    }
+
+    void commit() {
+        requests.commit(queue, offset());
+    }
+
+    /// Returns this queue's entry in the client's running info. Its key is an object, which is not standard JSON.
+    String runningInfo() {
+        return """
+                {"brokerName":"%s","queueId":%s,"topic":"%s"}:\
+                {"commitOffset":%s,"droped":%s,"lastPullTimestamp":%s,"locked":%s}""".formatted(
+                        queue.broker(), queue.queueId(), queue.topic(), offset(), isDropped, lastPullMillis, isLocked);
+    }
+
+    /// Stops pulling and consuming.
+    void drop() {
+        if (checks.isOrdered) onLockResult(false);
+        isDropped = true;
+    }
+}
