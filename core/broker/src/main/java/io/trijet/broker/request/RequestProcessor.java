@@ -62,6 +62,7 @@ public final class RequestProcessor {
     private final PausedRequests paused;
     private final ResponseWriter answers;
     private final Consumer<ArrivedRequest> again = this::serve;
+    private final LockOrder lockOrder;
     private final PendingRequests pendingRequests;
     private final PendingRequests pendingPolls;
     private final PendingRequestLimit handedOver;
@@ -103,6 +104,7 @@ public final class RequestProcessor {
         meter = context.meter();
         memory = new RequestMemory(context.memory());
         oversized = new RequestMemory(context.memory());
+        lockOrder = new LockOrder(context, elsewhere.forwarder.oneWayRequests(), elsewhere.parked, again);
         pendingRequests = new PendingRequests(elsewhere.parked, context.lane(), clock);
         pendingPolls = new PendingRequests(elsewhere.parked, context.lane(), clock);
         answers = new ResponseWriter(context.tuning());
@@ -123,7 +125,7 @@ public final class RequestProcessor {
     /// Handles a request on the shard's lane. Thread-safe.
     public void handle(ArrivedRequest request) {
         if (context.lane().isCurrent()) {
-            serve(request);
+            lockOrder.admit(request);
             return;
         }
         var own = request.own();
@@ -134,7 +136,7 @@ public final class RequestProcessor {
         memory.hold(own);
         boolean isTaken = handOver(own.fields().bytes() + own.body().byteSize(), () -> {
             memory.release(own);
-            serve(own);
+            lockOrder.admit(own);
         });
         if (isTaken) return;
         memory.release(own);
