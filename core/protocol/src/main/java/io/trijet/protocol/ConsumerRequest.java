@@ -162,7 +162,11 @@ public sealed interface ConsumerRequest extends Request {
 
     record LockQueues(QueueLockRequest queues) implements ConsumerRequest {}
 
-    record UnlockQueues(QueueLockRequest queues) implements ConsumerRequest {}
+    record UnlockQueues(QueueLockRequest queues) implements ConsumerRequest {
+        /// The name of a Trijet-specific header field. If it is `true`, the client has unregistered from the group,
+        /// and the request applies to all its locks instead of the listed ones.
+        public static final String UNREGISTERED = "trijetUnregistered";
+    }
 
     record CheckClientConfig(ClientConfigCheck check) implements ConsumerRequest {}
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.admin;
 
+import io.trijet.broker.group.LockAges;
 import io.trijet.cluster.activity.Backlogs;
 import io.trijet.cluster.activity.NodeEvents;
 import io.trijet.dispatch.client.SharedMemberships;
@@ -36,7 +37,12 @@ public final class ActivityHandler implements Feature {
 
     /// The data sources that belong to this replica.
     public record Replica(
-            TrafficCounters traffic, Appender appender, StateMachine machine, BrokerTopics topics, RetryWaits waits) {}
+            TrafficCounters traffic,
+            Appender appender,
+            StateMachine machine,
+            BrokerTopics topics,
+            RetryWaits waits,
+            LockAges locks) {}
 
     /// The data sources that all shards of the node share.
     public record Shared(
@@ -124,6 +130,9 @@ public final class ActivityHandler implements Feature {
                 .get(queue);
         long offset = state.offset(group, queue).orElse(-1);
         long standsMillis = counted != null && counted.queueOffset() == offset ? counted.millis() : 0;
+        // A new owner is not to blame for the time before it had the lock.
+        standsMillis =
+                Math.min(standsMillis, replica.locks.ownedMillis(group, queue).orElse(standsMillis));
         long heldMillis = counted != null && isHeld(group, queue, counted.heldOffset()) ? counted.heldMillis() : 0;
         return new GroupActivity.Queue(
                 queue.topic(),
@@ -132,6 +141,7 @@ public final class ActivityHandler implements Feature {
                 reader.map(known -> (context.clock().nanos() - known.nanos()) / 1_000_000)
                         .orElse(0L),
                 Objects.requireNonNullElse(state.lockOwner(group, queue), ""),
+                replica.locks.overdueExpiryMillis(group, queue).orElse(0),
                 Math.max(standsMillis, heldMillis),
                 heldMillis > 0 && heldMillis >= standsMillis);
     }

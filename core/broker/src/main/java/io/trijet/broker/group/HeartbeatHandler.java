@@ -56,6 +56,7 @@ public final class HeartbeatHandler implements Feature {
     private final SubscriptionGroups groups;
     private final GroupCreator creator;
     private final ClientPushes pushes;
+    private final UnregisteredOwners unregistered;
     private final ShardContext context;
     private final Set<Connection> watched = new HashSet<>();
     private final Set<String> changed = new TreeSet<>();
@@ -70,7 +71,8 @@ public final class HeartbeatHandler implements Feature {
             Clients clients,
             RegistrationExchange others,
             GroupCreator creator,
-            ClientPushes pushes) {
+            ClientPushes pushes,
+            UnregisteredOwners unregistered) {
         this.context = context;
         registry = clients.registry;
         known = clients.known;
@@ -79,6 +81,7 @@ public final class HeartbeatHandler implements Feature {
         this.creator = creator;
         groups = creator.groups();
         this.pushes = pushes;
+        this.unregistered = unregistered;
     }
 
     @Override
@@ -187,6 +190,11 @@ public final class HeartbeatHandler implements Feature {
                 request.clientId(),
                 request.producerGroup().orElse(null),
                 request.consumerGroup().orElse(null)));
+        // After a failover, a client may unregister on a connection on which it has not sent a heartbeat yet.
+        if (NameRules.validateClientId(request.clientId()).isEmpty())
+            request.consumerGroup()
+                    .filter(groups::isKnown)
+                    .ifPresent(group -> unregistered.add(group, request.clientId()));
         exchange.answer(Response.ok());
     }
 

@@ -3,12 +3,14 @@ package io.trijet.broker.group;
 
 import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
+import io.trijet.shard.state.LockAge;
 import io.trijet.storage.index.QueueKey;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
-/// The last lock request of the owner of each locked queue.
+/// What the leader has seen of each lock's owner since it began to count.
 ///
 /// Owned by the shard's lane. Locks are also deleted with their topic or consumer group, without notifying this class,
 /// so the entries of deleted locks are purged whenever the number of entries has doubled.
@@ -18,11 +20,19 @@ final class LockRenewals {
     /// Identifies a consumer group's lock on a queue.
     record LockKey(String group, QueueKey queue) {}
 
+    /// The fields of a `LockAge`, and the time at which the owner got the lock, or `UNKNOWN`.
+    record Renewal(long renewedMillis, long absentMillis, long takenMillis) {
+        static final long UNKNOWN = -1;
+
+        LockAge age() {
+            return new LockAge(renewedMillis, absentMillis);
+        }
+    }
+
     private final Predicate<LockKey> isLocked;
-    private final Map<LockKey, Long> renewedNanos = new HashMap<>();
+    private final Map<LockKey, Renewal> renewals = new HashMap<>();
     private final int minKept;
     private int room;
-    private long leadingSinceNanos;
 
     LockRenewals(Predicate<LockKey> isLocked, Tuning tuning) {
         minKept = tuning.get(MIN_KEPT);
@@ -30,28 +40,36 @@ final class LockRenewals {
         room = minKept;
     }
 
-    /// Called when leadership changes; treats all existing locks as renewed at `nowNanos`.
-    void renewAll(long nowNanos) {
-        renewedNanos.clear();
-        leadingSinceNanos = nowNanos;
+    void clear() {
+        renewals.clear();
     }
 
-    void renew(LockKey key, long nowNanos) {
-        renewedNanos.put(key, nowNanos);
-        if (renewedNanos.size() <= room) return;
-        renewedNanos.keySet().removeIf(known -> !known.equals(key) && !isLocked.test(known));
-        room = Math.max(minKept, 2 * renewedNanos.size());
+    /// Records that the lock has a new owner.
+    void take(LockKey key, long nowMillis) {
+        put(key, new Renewal(nowMillis, LockAge.PRESENT, nowMillis));
+    }
+
+    void set(LockKey key, LockAge age) {
+        long takenMillis = of(key).map(Renewal::takenMillis).orElse(Renewal.UNKNOWN);
+        put(key, new Renewal(age.renewedMillis(), age.absentMillis(), takenMillis));
+    }
+
+    private void put(LockKey key, Renewal renewal) {
+        renewals.put(key, renewal);
+        if (renewals.size() <= room) return;
+        renewals.keySet().removeIf(known -> !known.equals(key) && !isLocked.test(known));
+        room = Math.max(minKept, 2 * renewals.size());
     }
 
     void forget(LockKey key) {
-        renewedNanos.remove(key);
+        renewals.remove(key);
     }
 
-    long lastNanos(LockKey key) {
-        return renewedNanos.getOrDefault(key, leadingSinceNanos);
+    Optional<Renewal> of(LockKey key) {
+        return Optional.ofNullable(renewals.get(key));
     }
 
     int count() {
-        return renewedNanos.size();
+        return renewals.size();
     }
 }

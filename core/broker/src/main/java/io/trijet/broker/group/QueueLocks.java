@@ -4,8 +4,6 @@ package io.trijet.broker.group;
 import io.trijet.broker.group.LockRenewals.LockKey;
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.cluster.config.Limit;
-import io.trijet.environment.Clock;
-import io.trijet.environment.Tunable;
 import io.trijet.protocol.ConsumerRequest;
 import io.trijet.protocol.NameRules;
 import io.trijet.protocol.Response;
@@ -13,6 +11,8 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.LockedQueues;
 import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.body.QueueLockRequest;
+import io.trijet.protocol.name.Language;
+import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.Replication;
 import io.trijet.shard.ShardContext;
@@ -24,6 +24,7 @@ import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.state.Catalog;
+import io.trijet.shard.state.QueueLock;
 import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.shard.state.StateSizes;
@@ -36,15 +37,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Queue locks for ordered consumption, one client per queue (RocketMQ: `RebalanceLockManager`).
 ///
-/// A lock's owner is broker state and is committed before the lock is granted; the time of its last renewal is known
-/// only to the leader. A new leader treats every lock as renewed at the start of its leadership, so that the queue of a
-/// live owner is not reassigned. Owned by the shard's lane.
+/// A lock's owner is broker state and is committed before the lock is granted. `LockAges` knows how long ago a lock was
+/// renewed, and `LockRule` decides when it expires. Owned by the shard's lane.
 public final class QueueLocks implements Feature {
     /// How long to wait for new locks to commit before responding with only those that the client already holds. A
     /// client closes its connection if it gets no response within a second.
@@ -52,15 +51,6 @@ public final class QueueLocks implements Feature {
 
     /// The maximum number of queues in one request.
     static final int MAX_AT_ONCE = 1024;
-
-    /// The time without renewal after which a lock is deleted. It is well above the expiry, so that an owner that was
-    /// only paused needs no new room in the state.
-    private static final long ABANDONED_NANOS = 5 * LockRule.EXPIRY_NANOS;
-
-    /// The number of locks that are checked for deletion each second.
-    private static final Tunable SWEEP_STEP = new Tunable("QueueLocks.SWEEP_STEP", 1024, 1);
-
-    private static final QueueKey BEFORE_ALL_QUEUES = new QueueKey("", 0);
 
     /// Parts of the shard that locks depend on and are stored with.
     public record Parts(
@@ -70,28 +60,29 @@ public final class QueueLocks implements Feature {
             ShardLeadership leadership,
             StateMachine machine,
             Supplier<? extends Catalog> catalog,
-            BrokerTopics topics) {}
+            BrokerTopics topics,
+            FeatureLevel level) {}
 
     private final ShardContext context;
     private final Parts parts;
     private final StateMachine machine;
     private final ShardLeadership leadership;
-    private final Clock clock;
-    private final LockRenewals renewals;
+    private final LockAges ages;
+    private final LockSweep sweep;
+    private final LockWaiters waiters;
     /// The locks whose records are not committed yet, each with the number of its proposal.
     private final Map<LockKey, Long> uncommitted = new HashMap<>();
     private long inheritedEnd;
     private long proposals;
-    /// The position after which the search for abandoned locks continues.
-    private LockKey swept = new LockKey("", BEFORE_ALL_QUEUES);
 
-    public QueueLocks(ShardContext context, Parts parts) {
+    public QueueLocks(ShardContext context, Parts parts, LockAges ages, ClientOutbox outbox) {
         this.context = context;
         this.parts = parts;
+        this.ages = ages;
         machine = parts.machine;
         leadership = parts.leadership;
-        clock = context.clock();
-        renewals = new LockRenewals(this::isLocked, context.tuning());
+        sweep = new LockSweep(context, parts, ages, this::release);
+        waiters = new LockWaiters(context, outbox, this::isFree);
     }
 
     private int maxLocks() {
@@ -106,7 +97,8 @@ public final class QueueLocks implements Feature {
 
     @Override
     public void leadership(Leadership leadership) {
-        renewals.renewAll(clock.nanos());
+        ages.onLeadership();
+        waiters.clear();
         uncommitted.clear();
         inheritedEnd = parts.log.end();
     }
@@ -116,32 +108,12 @@ public final class QueueLocks implements Feature {
         uncommitted.clear();
     }
 
-    /// Deletes abandoned locks. Otherwise they would count against the limits for ever, and every new leader would
-    /// treat them as renewed.
     @Override
     public void everySecond() {
-        if (!leadership.isHere() || parts.appender.isStalled()) return;
-        nextAbandoned().forEach(this::release);
-    }
-
-    /// Advances the search by one step, and returns the abandoned locks that it passed, by group.
-    private Map<String, List<QueueKey>> nextAbandoned() {
-        var abandoned = new TreeMap<String, List<QueueKey>>();
-        for (int left = context.tuned(SWEEP_STEP); left > 0; left--) {
-            var queue = machine.state().lockedQueueAfter(swept.group(), swept.queue());
-            if (queue == null) {
-                var group = machine.state().lockingGroupAfter(swept.group());
-                swept = new LockKey(group == null ? "" : group, BEFORE_ALL_QUEUES);
-                if (group == null) break;
-            } else {
-                swept = new LockKey(swept.group(), queue);
-                if (sinceRenewalNanos(swept) >= ABANDONED_NANOS)
-                    abandoned
-                            .computeIfAbsent(swept.group(), _ -> new ArrayList<>())
-                            .add(queue);
-            }
-        }
-        return abandoned;
+        ages.watchForOutage();
+        if (!leadership.isHere()) return;
+        sweep.begin();
+        waiters.notifyFreed();
     }
 
     private void lock(ConsumerRequest.LockQueues request, Exchange exchange) {
@@ -170,31 +142,41 @@ public final class QueueLocks implements Feature {
             exchange.abandon("leadership is being transferred");
             return;
         }
-        if (parts.catalog.get().group(requested.group()) == null) {
+        var group = parts.catalog.get().group(requested.group());
+        if (group == null) {
             exchange.reject(ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "group does not exist: " + requested.group());
             return;
         }
+        ages.watchForOutage();
+        var granted = new QueueLock(requested.clientId(), mayOverrun(exchange), null);
         var held = new ArrayList<MessageQueue>();
         var wanted = new ArrayList<MessageQueue>();
         for (var queue : new LinkedHashSet<>(requested.queues())) {
             if (!exists(queue)) continue;
-            var key = new LockKey(requested.group(), key(queue));
-            switch (LockRule.decide(owner(key), requested.clientId(), sinceRenewalNanos(key))) {
-                case RENEW -> (isSafe(key) ? held : wanted).add(queue);
-                case TAKE -> wanted.add(queue);
-                case REFUSE -> {}
-            }
+            var key = sharedKey(group.name(), queue);
+            var lock = lockOf(key);
+            if (lock != null && lock.owner().equals(granted.owner())) {
+                ages.renew(key);
+                // A lock that is logged as overdue is not equal, and so is logged again before it is granted.
+                (lock.equals(granted) && isSafe(key) ? held : wanted).add(queue);
+            } else if (isFree(key)) wanted.add(queue);
+            else if (group.notifiesChanges()) waiters.add(key, granted.owner());
         }
-        renew(requested.group(), held);
         if (parts.appender.isStalled()) {
             // Propose nothing: proposals outlive their responses, so a retrying client would pile them up.
             exchange.answer(locked(held));
             return;
         }
         var taken = withinLimits(requested, wanted);
-        if (!taken.isEmpty()) take(requested, held, taken, exchange);
+        if (!taken.isEmpty()) take(group.name(), granted, held, taken, exchange);
         else if (wanted.isEmpty() || !held.isEmpty()) exchange.answer(locked(held));
         else exchange.reject(ResponseCode.SYSTEM_BUSY, reject());
+    }
+
+    /// Returns true for the C++ client, which checks its lock once before a run of messages, not before each one.
+    private boolean mayOverrun(Exchange exchange) {
+        return parts.level.current() >= FeatureLevel.LOCK_AGES
+                && exchange.request().format().language() == Language.CPP;
     }
 
     private String reject() {
@@ -219,17 +201,19 @@ public final class QueueLocks implements Feature {
     }
 
     private void take(
-            QueueLockRequest requested, List<MessageQueue> held, List<MessageQueue> wanted, Exchange exchange) {
+            String group, QueueLock lock, List<MessageQueue> held, List<MessageQueue> wanted, Exchange exchange) {
+        var before = machine.state();
         var change = new StateChange.QueuesLocked(
-                requested.group(),
-                requested.clientId(),
-                wanted.stream().map(QueueLocks::key).toList());
+                group, lock, wanted.stream().map(QueueLocks::key).toList());
         long proposal = ++proposals;
-        boolean proposed = machine.propose(
-                change, outcome -> onLockOutcome(outcome, requested.group(), held, wanted, proposal, exchange));
+        boolean proposed =
+                machine.propose(change, outcome -> onLockOutcome(outcome, group, held, wanted, proposal, exchange));
         assert proposed : "a leader proposes";
-        renew(requested.group(), wanted);
-        for (var queue : wanted) uncommitted.put(new LockKey(requested.group(), key(queue)), proposal);
+        for (var queue : wanted) {
+            var key = sharedKey(group, queue);
+            if (!lock.owner().equals(before.lockOwner(group, key.queue()))) ages.take(key);
+            uncommitted.put(key, proposal);
+        }
         context.after(COMMIT_TIMEOUT_NANOS, () -> {
             if (!exchange.isAnswered()) exchange.answer(locked(held));
         });
@@ -259,34 +243,68 @@ public final class QueueLocks implements Feature {
         }
     }
 
-    /// Releases locks without waiting for the commit: a lost unlock only makes the next owner wait for the expiry.
+    /// Releases locks, and responds once that is stored, so that a forwarding node repeats an unlock which a leader
+    /// change has lost.
     private void unlock(ConsumerRequest.UnlockQueues request, Exchange exchange) {
         var requested = request.queues();
         if (exchange.rejectIfPresent(ResponseCode.INVALID_PARAMETER, fault(requested))) return;
-        var owned = requested.queues().stream()
+        boolean isUnregistered =
+                "true".equals(exchange.request().fields().get(ConsumerRequest.UnlockQueues.UNREGISTERED));
+        var owned = isUnregistered ? leftBehind(requested) : owned(requested);
+        if (owned.isEmpty()) exchange.answer(Response.ok());
+        else if (!leadership.isHere()) exchange.answer(leadership.notLeader());
+        else if (parts.appender.isStalled()) {
+            release(requested.group(), owned);
+            exchange.answer(Response.ok());
+        } else
+            release(
+                    requested.group(),
+                    owned,
+                    outcome -> exchange.endStored(
+                            outcome,
+                            "leadership was lost while queues were being unlocked",
+                            () -> exchange.answer(Response.ok())));
+    }
+
+    private List<QueueKey> owned(QueueLockRequest requested) {
+        return requested.queues().stream()
                 .distinct()
                 .filter(queue -> queue.brokerName().equals(context.name()))
                 .map(QueueLocks::key)
                 .filter(queue -> requested.clientId().equals(owner(new LockKey(requested.group(), queue))))
                 .toList();
-        if (owned.isEmpty() || release(requested.group(), owned)) exchange.answer(Response.ok());
-        else exchange.answer(leadership.notLeader());
     }
 
-    /// Deletes the locks. Returns false, with no effect, if this node is not the leader.
-    private boolean release(String group, List<QueueKey> queues) {
-        if (!machine.propose(new StateChange.QueuesUnlocked(group, queues), AppendListener.NOBODY)) return false;
+    /// Returns the locks of a client that has unregistered. Omits those that a new client with the same id may be
+    /// using: all if the id is registered, and otherwise those that were renewed since.
+    private List<QueueKey> leftBehind(QueueLockRequest requested) {
+        if (ages.isRegistered(requested.group(), requested.clientId())) return List.of();
+        return machine.state().locks().of(requested.group()).entrySet().stream()
+                .filter(each -> each.getValue().owner().equals(requested.clientId()))
+                .map(Map.Entry::getKey)
+                .filter(queue ->
+                        !ages.wasRenewedWithin(new LockKey(requested.group(), queue), UnregisteredOwners.DELAY_MILLIS))
+                .toList();
+    }
+
+    private void release(String group, List<QueueKey> queues) {
+        release(group, queues, AppendListener.NOBODY);
+    }
+
+    private void release(String group, List<QueueKey> queues, AppendListener whenKnown) {
+        boolean proposed = machine.propose(new StateChange.QueuesUnlocked(group, queues), whenKnown);
+        assert proposed : "a leader proposes";
         for (var queue : queues) {
-            renewals.forget(new LockKey(group, queue));
-            uncommitted.remove(new LockKey(group, queue));
+            var key = new LockKey(group, queue);
+            ages.forget(key);
+            uncommitted.remove(key);
+            waiters.released(key);
         }
-        return true;
     }
 
     /// Returns true if a member of the group holds an unexpired lock on this shard (RocketMQ: `isLockAllExpired`).
     public boolean isConsumedInOrder(String group) {
-        for (var queue : machine.state().lockedQueues(group))
-            if (sinceRenewalNanos(new LockKey(group, queue)) < LockRule.EXPIRY_NANOS) return true;
+        for (var queue : machine.state().lockedQueues(group)) if (!isFree(new LockKey(group, queue))) return true;
         return false;
     }
 
@@ -302,28 +320,23 @@ public final class QueueLocks implements Feature {
         return machine.state().lockOwner(key.group(), key.queue());
     }
 
-    private boolean isLocked(LockKey key) {
-        return owner(key) != null;
+    private @Nullable QueueLock lockOf(LockKey key) {
+        return machine.state().locks().get(key.group(), key.queue());
+    }
+
+    private boolean isFree(LockKey key) {
+        var lock = lockOf(key);
+        return lock == null || ages.untilExpiryMillis(key, lock) == 0;
     }
 
     private boolean isSafe(LockKey key) {
         return parts.replication.safeEnd() >= inheritedEnd && !uncommitted.containsKey(key);
     }
 
-    private long sinceRenewalNanos(LockKey key) {
-        return clock.nanos() - renewals.lastNanos(key);
-    }
-
-    /// Renews the locks. The entries share the catalog's name strings, so their size does not depend on name
-    /// length.
-    private void renew(String group, List<MessageQueue> queues) {
-        long now = clock.nanos();
-        var known = parts.catalog.get().group(group);
-        for (var queue : queues) {
-            var topic = parts.topics.find(queue.topic());
-            var key = topic == null ? key(queue) : new QueueKey(topic.name(), queue.queueId());
-            renewals.renew(new LockKey(known == null ? group : known.name(), key), now);
-        }
+    /// Returns a key that shares the catalog's name strings, so that its size does not depend on name length.
+    private LockKey sharedKey(String group, MessageQueue queue) {
+        var topic = parts.topics.find(queue.topic());
+        return new LockKey(group, topic == null ? key(queue) : new QueueKey(topic.name(), queue.queueId()));
     }
 
     private static QueueKey key(MessageQueue queue) {

@@ -8,8 +8,12 @@
 ///
 /// Progress: `ConsumerOffsets` holds the committed offsets, `OffsetHandler` handles their queries and commits,
 /// `OffsetLookups` searches by time, `ResetHandler` logs resets, and `OffsetResets` makes them hold. `StartOffsetRule`
-/// decides where a new group starts, and `ProgressForwarder` sends a new leader the offsets it missed. Locks:
-/// `LockRule` decides and `QueueLocks` applies the decision. Operators change groups through the `controller` module.
+/// decides where a new group starts, and `ProgressForwarder` sends a new leader the offsets it missed. Operators
+/// change groups through the `controller` module.
+///
+/// Locks: `QueueLocks` grants them and `LockRule` decides when they expire. `LockAges` knows their ages, which
+/// `LockSweep` logs for the next leader. `UnregisteredOwners` releases the locks of clients that have left, and
+/// `LockWaiters` notifies the next owner.
 ///
 /// State that must survive the leader (groups, offsets, locks) is broker state and changes only through the log.
 /// Registrations are not: clients repeat their heartbeats when they reconnect, and nodes exchange them.

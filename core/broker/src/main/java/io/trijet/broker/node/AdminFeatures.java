@@ -16,6 +16,7 @@ import io.trijet.broker.admin.ReplicaStatus;
 import io.trijet.broker.admin.RetryWaits;
 import io.trijet.broker.admin.RuntimeInfo;
 import io.trijet.broker.admin.StatisticsHandler;
+import io.trijet.broker.group.LockAges;
 import io.trijet.broker.log.QueuePage;
 import io.trijet.broker.log.QueuePageHandler;
 import io.trijet.broker.topic.TopicStatistics;
@@ -26,7 +27,7 @@ import java.util.List;
 final class AdminFeatures {
     private AdminFeatures() {}
 
-    static List<Feature> of(ShardServices services) {
+    static List<Feature> of(ShardServices services, LockAges lockAges) {
         var context = services.context();
         var storage = services.storage();
         var topics = services.state().topics();
@@ -54,7 +55,7 @@ final class AdminFeatures {
                 new FixedSettings(),
                 new StatisticsHandler(statistics, context.config().cluster(), storage.arrivals()),
                 new DayTrafficHandler(statistics),
-                activity(services),
+                activity(services, lockAges),
                 new AttemptsHandler(
                         statistics, services.state().machine(), node.clients().memberships()),
                 new MessageProgressHandler(
@@ -72,7 +73,7 @@ final class AdminFeatures {
         return new RetryWaits(services.state().catalog(), services.storage().timers());
     }
 
-    private static ActivityHandler activity(ShardServices services) {
+    private static ActivityHandler activity(ShardServices services, LockAges lockAges) {
         var node = services.node();
         return new ActivityHandler(
                 services.context(),
@@ -81,7 +82,8 @@ final class AdminFeatures {
                         services.writing().appender(),
                         services.state().machine(),
                         services.state().topics(),
-                        retryWaits(services)),
+                        retryWaits(services),
+                        lockAges),
                 new ActivityHandler.Shared(
                         node.events(),
                         node.backlogs(),

@@ -27,6 +27,7 @@ import io.trijet.broker.group.ResetHandler;
 import io.trijet.broker.group.ResetPushes;
 import io.trijet.broker.group.SessionPushes;
 import io.trijet.broker.group.StaleOffsets;
+import io.trijet.broker.group.UnregisteredOwners;
 import io.trijet.broker.pop.AckHandler;
 import io.trijet.broker.pop.PopHandler;
 import io.trijet.broker.pop.PopParts;
@@ -156,7 +157,8 @@ final class ConsumerFeatures {
                         new HeartbeatHandler.Clients(registry, known, memberships),
                         others,
                         new GroupCreator(context, groups, services.leadership(), router, level),
-                        pushes),
+                        pushes,
+                        new UnregisteredOwners(context, router, level)),
                 relay,
                 new RelayedRequests(context, router, relay),
                 new ProducerChecks(context, known, memberships, node.clients().producers(), relay),

@@ -2,6 +2,7 @@
 package io.trijet.broker.node;
 
 import io.trijet.broker.group.GenerationLog;
+import io.trijet.broker.group.LockAges;
 import io.trijet.broker.group.QueueLocks;
 import io.trijet.broker.log.ReadIndexHandler;
 import io.trijet.broker.send.RedriveGuard;
@@ -30,7 +31,8 @@ final class Features {
         var state = services.state();
         var deletions = new PendingDeletions(context.lane());
         var creator = topicCreator(services, deletions);
-        var locks = queueLocks(services);
+        var lockAges = lockAges(services);
+        var locks = queueLocks(services, lockAges);
         var groups = new SubscriptionGroups(
                 context.config(), state.catalog(), services.node().cluster().level(), state.machine(), deletions);
         var sends = sendHandler(services, groups, creator, locks);
@@ -40,7 +42,7 @@ final class Features {
         features.add(locks);
         features.addAll(ofTransactions(services));
         features.addAll(ofTimers(services));
-        features.addAll(AdminFeatures.of(services));
+        features.addAll(AdminFeatures.of(services, lockAges));
         features.add(new ReadIndexHandler(
                 services.replication(),
                 services.leadership(),
@@ -75,7 +77,20 @@ final class Features {
                 deletions);
     }
 
-    private static QueueLocks queueLocks(ShardServices services) {
+    private static LockAges lockAges(ShardServices services) {
+        var node = services.node();
+        return new LockAges(
+                services.context(),
+                new LockAges.Sources(
+                        services.state().machine(),
+                        services.replication(),
+                        services.leadership(),
+                        node.detector(),
+                        node.clients().memberships(),
+                        node.cluster().level()));
+    }
+
+    private static QueueLocks queueLocks(ShardServices services, LockAges ages) {
         var state = services.state();
         return new QueueLocks(
                 services.context(),
@@ -86,7 +101,10 @@ final class Features {
                         services.leadership(),
                         state.machine(),
                         state.catalog(),
-                        state.topics()));
+                        state.topics(),
+                        services.node().cluster().level()),
+                ages,
+                services.node().clients().outbox());
     }
 
     private static List<Feature> ofTransactions(ShardServices services) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.group.LockRenewals.LockKey;
 import io.trijet.environment.Tuning;
+import io.trijet.shard.state.LockAge;
 import io.trijet.storage.index.QueueKey;
 import java.util.HashSet;
 import java.util.Set;
@@ -15,20 +16,20 @@ final class LockRenewalsTest {
     private final LockRenewals renewals = new LockRenewals(locked::contains, Tuning.STANDARD);
 
     @Test
-    void an_owner_that_has_not_asked_yet_counts_from_the_beginning_of_the_leadership() {
-        renewals.renewAll(100);
-        assertThat(renewals.lastNanos(key(0))).isEqualTo(100);
-        renewals.renew(key(0), 200);
-        assertThat(renewals.lastNanos(key(0))).isEqualTo(200);
+    void a_renewal_keeps_the_time_at_which_the_lock_was_taken() {
+        renewals.take(key(0), 100);
+        renewals.set(key(0), LockAge.renewedAt(200));
+        assertThat(renewals.of(key(0))).hasValue(new LockRenewals.Renewal(200, LockAge.PRESENT, 100));
+
         renewals.forget(key(0));
-        assertThat(renewals.lastNanos(key(0))).isEqualTo(100);
+        assertThat(renewals.of(key(0))).isEmpty();
     }
 
     @Test
     void groups_that_are_made_and_deleted_for_ever_leave_nothing_behind() {
         for (int i = 0; i < 10 * LockRenewals.MIN_KEPT.standard(); i++) {
             locked.add(key(i));
-            renewals.renew(key(i), i);
+            renewals.take(key(i), i);
             locked.remove(key(i));
         }
         assertThat(renewals.count()).isLessThanOrEqualTo(LockRenewals.MIN_KEPT.standard());
@@ -39,7 +40,7 @@ final class LockRenewalsTest {
         int count = 10 * LockRenewals.MIN_KEPT.standard();
         for (int i = 0; i < count; i++) {
             locked.add(key(i));
-            renewals.renew(key(i), i);
+            renewals.take(key(i), i);
         }
         assertThat(renewals.count()).isEqualTo(count);
     }

@@ -3,21 +3,24 @@ package io.trijet.broker.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.broker.group.LockRule.Verdict;
+import io.trijet.shard.state.LockAge;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class LockRuleTest {
-    @ParameterizedTest(name = "owned by {0}, {1} asks {2} ms after the renewal: {3}")
+    @ParameterizedTest(name = "absent from {0} ms, may overrun: {1}, led from {2} ms: expires at {3} ms")
     @CsvSource({
-        ", me, 0, TAKE",
-        "me, me, 0, RENEW",
-        "me, me, 60001, RENEW",
-        "other, me, 0, REFUSE",
-        "other, me, 59999, REFUSE",
-        "other, me, 60000, TAKE",
+        "-1, false, 0, 60000",
+        "-1, false, 50000, 75000",
+        "0, false, 0, 35000",
+        "0, false, 34000, 35000",
+        "19000, false, 0, 51000",
+        "40000, false, 0, 60000",
+        "40000, false, 50000, 72000",
+        "0, true, 0, 60000",
     })
-    void an_owner_keeps_its_queue_for_a_minute(String owner, String client, long sinceMillis, Verdict verdict) {
-        assertThat(LockRule.decide(owner, client, sinceMillis * 1_000_000)).isEqualTo(verdict);
+    void a_lock_renewed_at_zero_expires(long absentMillis, boolean mayOverrun, long ledFromMillis, long expiryMillis) {
+        assertThat(LockRule.expiryMillis(new LockAge(0, absentMillis), mayOverrun, ledFromMillis))
+                .isEqualTo(expiryMillis);
     }
 }

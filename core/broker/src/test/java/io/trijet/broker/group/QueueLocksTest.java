@@ -132,6 +132,7 @@ final class QueueLocksTest {
         world.leader().cutPower();
         world.node(0).start();
         world.settle();
+        world.heartbeat(world.leader(), world.connect(), "c1", "g", "T", "*");
 
         world.world.runFor(50 * SECOND);
         assertThat(lock("c2", 0)).isEmpty();

@@ -10,7 +10,8 @@ import java.util.List;
 public record GroupActivity(double sentPerSecond, double deliveredPerSecond, List<Queue> queues) implements JsonBody {
     /// The group's activity in one queue. `reader` and `readMillisAgo` give the client address and age of the last
     /// pull. `lockOwner` is the client that has locked the queue for ordered consumption. Both strings may be
-    /// empty.
+    /// empty. `lockExpiresMillis` is the time left to a lock whose owner has gone or has stopped renewing it, and
+    /// otherwise 0.
     ///
     /// `standsMillis` is how long the group's offset has been stalled despite a backlog or, if `isHeld` is set, how
     /// long a POP consumer has been processing the oldest message.
@@ -20,6 +21,7 @@ public record GroupActivity(double sentPerSecond, double deliveredPerSecond, Lis
             String reader,
             long readMillisAgo,
             String lockOwner,
+            long lockExpiresMillis,
             long standsMillis,
             boolean isHeld) {
         private static Queue fromJson(JsonValue value) {
@@ -30,19 +32,21 @@ public record GroupActivity(double sentPerSecond, double deliveredPerSecond, Lis
                     queue.text("reader", ""),
                     queue.number("readMillisAgo", 0),
                     queue.text("lockOwner", ""),
+                    queue.number("lockExpiresMillis", 0),
                     queue.number("standsMillis", 0),
                     queue.bool("held", false));
         }
 
         private JsonObject toJson() {
-            return JsonObject.builder()
+            var json = JsonObject.builder()
                     .put("topic", topic)
                     .put("queueId", queueId)
                     .put("reader", reader)
                     .put("readMillisAgo", readMillisAgo)
                     .put("lockOwner", lockOwner)
-                    .put("standsMillis", standsMillis)
-                    .put("held", isHeld)
+                    .put("standsMillis", standsMillis);
+            // Either field is enough to explain the queue, and a reader accepts only so many values.
+            return (lockExpiresMillis > 0 ? json.put("lockExpiresMillis", lockExpiresMillis) : json.put("held", isHeld))
                     .build();
         }
     }

@@ -4,6 +4,7 @@ package io.trijet.shard.request;
 import io.trijet.environment.Address;
 import io.trijet.environment.Connection;
 import io.trijet.protocol.Command;
+import io.trijet.protocol.ConsumerRequest;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.FrameCodec;
 import io.trijet.protocol.FrameWriter;
@@ -77,9 +78,10 @@ public record ArrivedRequest(
     }
 
     /// Returns whether the request is idempotent, so that it may be forwarded again when its outcome is unknown.
-    /// This holds for transaction decisions, because only the first one counts.
+    /// This holds for transaction decisions, because only the first one counts, and for unlocks, because
+    /// their client's next lock request waits for them.
     public boolean isRepeatable() {
-        return content instanceof Request.EndTransaction;
+        return content instanceof Request.EndTransaction || content instanceof ConsumerRequest.UnlockQueues;
     }
 
     /// Returns whether another member forwarded the request. If this node declines to execute it, that member may

@@ -27,7 +27,7 @@ public final class BrokerState {
 
     private final Catalog catalog;
     private final OffsetTable offsets;
-    private final NestedMap<QueueKey, String> locks;
+    private final LockTable locks;
     private final Deliveries deliveries;
     private final DropTable drops;
     private final NestedMap<String, String> keyValues;
@@ -136,7 +136,8 @@ public final class BrokerState {
 
     /// Returns the client that has locked the queue for ordered consumption, or null.
     public @Nullable String lockOwner(String group, QueueKey queue) {
-        return locks.get(group, queue);
+        var lock = locks.get(group, queue);
+        return lock == null ? null : lock.owner();
     }
 
     /// Returns the queues that the group's consumers have locked.
@@ -144,14 +145,8 @@ public final class BrokerState {
         return locks.of(group).keySet();
     }
 
-    /// Returns the first queue after `queue` that the group has locked, or null.
-    public @Nullable QueueKey lockedQueueAfter(String group, QueueKey queue) {
-        return locks.of(group).ceilingKey(new QueueKey(queue.topic(), queue.queueId() + 1));
-    }
-
-    /// Returns the first group after `group` that has a lock, or null.
-    public @Nullable String lockingGroupAfter(String group) {
-        return locks.byName().map().ceilingKey(group + '\0');
+    public LockTable locks() {
+        return locks;
     }
 
     /// Returns the messages that the group has popped from the queue and not acknowledged.
@@ -237,7 +232,7 @@ public final class BrokerState {
     public long heldBytes() {
         return bytes()
                 - (deliveries.messages() - deliveries.count()) * StateSizes.DELIVERY
-                - (long) locks.size() * StateSizes.LOCK_RENEWAL;
+                - (long) locks.size() * StateSizes.LOCK_TIMES;
     }
 
     /// Returns the heap size of the catalog and the key-value entries.
@@ -260,10 +255,6 @@ public final class BrokerState {
 
     NestedMap<String, List<Integer>> starts() {
         return offsets.starts();
-    }
-
-    NestedMap<QueueKey, String> locks() {
-        return locks;
     }
 
     Deliveries deliveries() {

@@ -19,8 +19,8 @@ final class ChangeSplitter {
             case StateChange.GroupsPut(var groups) -> halves(groups, StateChange.GroupsPut::new);
             case StateChange.OffsetsCommitted(var offsets) -> halves(offsets, StateChange.OffsetsCommitted::new);
             case StateChange.Acknowledged(var messages) -> halves(messages, StateChange.Acknowledged::new);
-            case StateChange.QueuesLocked(var group, var client, var queues) ->
-                halves(queues, some -> new StateChange.QueuesLocked(group, client, some));
+            case StateChange.QueuesLocked(var group, var lock, var queues) ->
+                halves(queues, some -> new StateChange.QueuesLocked(group, lock, some));
             case StateChange.QueuesUnlocked(var group, var queues) ->
                 halves(queues, some -> new StateChange.QueuesUnlocked(group, some));
             case StateChange.Dropped(var cause, var drops, var marks)

@@ -116,9 +116,7 @@ public final class SnapshotWriter {
         each(
                 state.keyValues().elements(),
                 pair -> change(new StateChange.KeyValuePut(pair.name(), pair.key(), pair.value())));
-        each(
-                state.locks().elements(),
-                lock -> change(new StateChange.QueuesLocked(lock.name(), lock.value(), List.of(lock.key()))));
+        add(state.locks());
         each(catalog.access().users().iterator(), user -> change(new StateChange.UserPut(user)));
         each(catalog.access().acls().iterator(), acl -> change(new StateChange.AclPut(acl)));
         each(catalog.access().roles().iterator(), given -> change(new StateChange.RolesGiven(given)));
@@ -131,6 +129,12 @@ public final class SnapshotWriter {
         each(
                 state.releasedObjects().entrySet().iterator(),
                 object -> change(new StateChange.ObjectsReleased(object.getValue(), List.of(object.getKey()))));
+    }
+
+    private void add(LockTable locks) {
+        if (includesClock(locks))
+            once(() -> change(new StateChange.LockClockSet(locks.clockMillis(), locks.countedFromMillis())));
+        each(locks.rows(), row -> change(new StateChange.QueuesLocked(row.group(), row.lock(), List.of(row.queue()))));
     }
 
     private void add(DropTable table) {
@@ -159,6 +163,10 @@ public final class SnapshotWriter {
         return state.level() > FeatureLevel.FIRST;
     }
 
+    private static boolean includesClock(LockTable locks) {
+        return locks.clockMillis() != 0;
+    }
+
     private static boolean includesNodes(BrokerState state) {
         return !state.nodesListed().list().isAsFormed();
     }
@@ -184,6 +192,7 @@ public final class SnapshotWriter {
                 + (state.resets().size() == 0 ? 0 : 1)
                 + (state.deliveries().messages() == 0 ? 0 : 1)
                 + state.keyValueCount()
+                + (includesClock(state.locks()) ? 1 : 0)
                 + state.lockCount()
                 + state.drops().size()
                 + state.dropTable().watermarks().size()

@@ -96,12 +96,21 @@ public sealed interface StateChange {
 
     record KeyValueDeleted(String namespace, String key) implements StateChange {}
 
-    /// Locks the group's queues for ordered consumption by `client`.
-    record QueuesLocked(String group, String client, List<QueueKey> queues) implements StateChange {
+    /// Locks the group's queues for ordered consumption, or replaces their locks. Anything but the owner requires
+    /// `FeatureLevel.LOCK_AGES`.
+    record QueuesLocked(String group, QueueLock lock, List<QueueKey> queues) implements StateChange {
         public QueuesLocked {
             queues = List.copyOf(queues);
         }
+
+        public QueuesLocked(String group, String client, List<QueueKey> queues) {
+            this(group, new QueueLock(client, false, null), queues);
+        }
     }
+
+    /// Sets the lock clock, and the time from which the ages of locks count; see `LockTable`. Requires
+    /// `FeatureLevel.LOCK_AGES`.
+    record LockClockSet(long clockMillis, long countedFromMillis) implements StateChange {}
 
     /// Releases the group's locks on these queues.
     record QueuesUnlocked(String group, List<QueueKey> queues) implements StateChange {

@@ -37,6 +37,10 @@ public final class StateChangeCodec {
     private static final int KEY_VALUE_DELETED = 9;
     private static final int QUEUES_LOCKED = 10;
     private static final int QUEUES_UNLOCKED = 11;
+    /// The code for locks with more than an owner, which `QUEUES_LOCKED` cannot encode.
+    private static final int QUEUES_LOCKED_IN_FULL = 14;
+
+    private static final int LOCK_CLOCK_SET = 15;
     private static final int USER_PUT = 20;
     private static final int USER_DELETED = 21;
     private static final int ACL_PUT = 22;
@@ -92,8 +96,13 @@ public final class StateChangeCodec {
                 out.int8(KEY_VALUE_PUT).text(namespace).text(key).text(value);
             case StateChange.KeyValueDeleted(var namespace, var key) ->
                 out.int8(KEY_VALUE_DELETED).text(namespace).text(key);
-            case StateChange.QueuesLocked(var group, var client, var queues) ->
-                list(out.int8(QUEUES_LOCKED).text(group).text(client), queues, StateChangeCodec::queue);
+            case StateChange.QueuesLocked(var group, var lock, var queues) -> {
+                if (lock.isPlain()) out.int8(QUEUES_LOCKED).text(group).text(lock.owner());
+                else lock(out.int8(QUEUES_LOCKED_IN_FULL).text(group), lock);
+                list(out, queues, StateChangeCodec::queue);
+            }
+            case StateChange.LockClockSet(long clockMillis, long countedFromMillis) ->
+                out.int8(LOCK_CLOCK_SET).int64(clockMillis).int64(countedFromMillis);
             case StateChange.QueuesUnlocked(var group, var queues) ->
                 list(out.int8(QUEUES_UNLOCKED).text(group), queues, StateChangeCodec::queue);
             case StateChange.UserPut(var user) ->
@@ -197,6 +206,9 @@ public final class StateChangeCodec {
             case KEY_VALUE_PUT -> new StateChange.KeyValuePut(in.text(), in.text(), in.text());
             case KEY_VALUE_DELETED -> new StateChange.KeyValueDeleted(in.text(), in.text());
             case QUEUES_LOCKED -> new StateChange.QueuesLocked(in.text(), in.text(), list(in, StateChangeCodec::queue));
+            case QUEUES_LOCKED_IN_FULL ->
+                new StateChange.QueuesLocked(in.text(), lock(in), list(in, StateChangeCodec::queue));
+            case LOCK_CLOCK_SET -> new StateChange.LockClockSet(in.int64(), in.int64());
             case QUEUES_UNLOCKED -> new StateChange.QueuesUnlocked(in.text(), list(in, StateChangeCodec::queue));
             case USER_PUT -> new StateChange.UserPut(AccessCodec.user(in));
             case ROTATED_USER_PUT -> new StateChange.UserPut(AccessCodec.rotatedUser(in));
@@ -220,6 +232,16 @@ public final class StateChangeCodec {
             case OBJECTS_FORGOTTEN -> new StateChange.ObjectsForgotten(list(in, StateReader::text));
             default -> throw new UnknownStateException("change " + code);
         };
+    }
+
+    private static void lock(StateWriter out, QueueLock lock) {
+        var age = lock.age();
+        out.text(lock.owner()).bool(lock.mayOverrun()).bool(age != null);
+        if (age != null) out.int64(age.renewedMillis()).int64(age.absentMillis());
+    }
+
+    private static QueueLock lock(StateReader in) {
+        return new QueueLock(in.text(), in.bool(), in.bool() ? new LockAge(in.int64(), in.int64()) : null);
     }
 
     private static void file(StateWriter out, ArchivedFile file) {

@@ -2,17 +2,15 @@
 package io.trijet.shard.state;
 
 import io.trijet.storage.index.QueueKey;
-import java.util.List;
 
 /// The tables of a `BrokerState` while a change is applied to them. The tables are immutable; the draft is owned by
 /// the call that creates the next state.
 final class StateDraft {
-    private static final NestedMap<QueueKey, String> NO_LOCKS = NestedMap.empty(StateSizes.LOCKS);
     private static final NestedMap<String, String> NO_KEY_VALUES = NestedMap.empty(StateSizes.TEXTS);
 
     Catalog catalog = Catalog.EMPTY;
     OffsetTable offsets = OffsetTable.EMPTY;
-    NestedMap<QueueKey, String> locks = NO_LOCKS;
+    LockTable locks = LockTable.EMPTY;
     Deliveries deliveries = Deliveries.NONE;
     DropTable drops = DropTable.EMPTY;
     NestedMap<String, String> keyValues = NO_KEY_VALUES;
@@ -47,8 +45,9 @@ final class StateDraft {
             case StateChange.KeyValuePut(var namespace, var key, var value) ->
                 keyValues = keyValues.with(namespace, key, value);
             case StateChange.KeyValueDeleted(var namespace, var key) -> keyValues = keyValues.without(namespace, key);
-            case StateChange.QueuesLocked(var group, var client, var queues) -> lock(group, client, queues);
-            case StateChange.QueuesUnlocked(var group, var queues) -> unlock(group, queues);
+            case StateChange.QueuesLocked locked -> locks = locks.after(locked);
+            case StateChange.LockClockSet clock -> locks = locks.after(clock);
+            case StateChange.QueuesUnlocked(var group, var queues) -> locks = locks.without(group, queues);
             case StateChange.UserPut(var user) -> set(catalog.access().with(user));
             case StateChange.SecretsUsed(var uses) -> set(catalog.access().after(uses));
             case StateChange.RolesGiven(var given) -> set(catalog.access().with(given));
@@ -87,19 +86,7 @@ final class StateDraft {
             offsets = offsets.withoutGroup(group);
             drops = drops.withoutWatermarks(group);
         }
-        locks = locks.without(group);
+        locks = locks.withoutGroup(group);
         deliveries = deliveries.withoutGroup(group);
-    }
-
-    private void lock(String group, String client, List<QueueKey> queues) {
-        var owners = locks.sized(group);
-        for (var queue : queues) owners = owners.with(queue, client);
-        locks = locks.with(group, owners);
-    }
-
-    private void unlock(String group, List<QueueKey> queues) {
-        var owners = locks.sized(group);
-        for (var queue : queues) owners = owners.without(queue);
-        locks = locks.with(group, owners);
     }
 }

@@ -74,6 +74,7 @@ final class StateHistory {
                 || change instanceof StateChange.GroupStarted
                 || change instanceof StateChange.QueuesLocked
                 || change instanceof StateChange.QueuesUnlocked
+                || change instanceof StateChange.LockClockSet
                 || change instanceof StateChange.SecretsUsed;
     }
 

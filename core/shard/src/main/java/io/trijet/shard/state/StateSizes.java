@@ -41,9 +41,9 @@ public final class StateSizes {
     /// The size of a `Delivery` and its entries in both indexes of its queue.
     static final int DELIVERY = 48 + 2 * ENTRY + SMALL;
 
-    /// The size of the entry for a lock's last renewal time. Only the leader stores it, but any replica may become
-    /// the leader.
-    static final int LOCK_RENEWAL = 80;
+    /// The size of a lock's logged age, which it has only while it is overdue, and of the entry for its last renewal.
+    /// Only the leader stores that entry, but any replica may become the leader.
+    static final int LOCK_TIMES = 24 + 96;
 
     /// The size of a pending transaction, its `CheckTurns`, and its entry in the snapshot being written.
     static final int TRANSACTION = ENTRY + SMALL + 56 + 48 + 32;
@@ -52,7 +52,7 @@ public final class StateSizes {
     private static final KeySizer<QueueKey> QUEUES = new QueueSizer();
 
     static final Sizer<QueueKey, Long> OFFSETS = new Sizer<>(QUEUES, _ -> SMALL);
-    static final Sizer<QueueKey, String> LOCKS = new Sizer<>(QUEUES, client -> text(client) + LOCK_RENEWAL);
+    static final Sizer<QueueKey, QueueLock> LOCKS = new Sizer<>(QUEUES, lock -> lockOf(lock.owner()));
     static final Sizer<QueueKey, QueueDeliveries> DELIVERIES = new Sizer<>(QUEUES, queue -> 80 + queue.bytes());
     static final Sizer<String, List<Integer>> STARTS = byName(StateSizes::counts);
     static final Sizer<String, String> TEXTS = byName(StateSizes::text);
@@ -77,7 +77,11 @@ public final class StateSizes {
     /// Returns the heap size of a queue lock, including the topic name, which only the group's first lock in that
     /// topic has to store.
     public static long lock(String topic, String client) {
-        return ENTRY + SMALL + text(topic) + LOCKS.values().applyAsLong(client);
+        return ENTRY + SMALL + text(topic) + lockOf(client);
+    }
+
+    private static long lockOf(String client) {
+        return 24 + text(client) + LOCK_TIMES;
     }
 
     /// Returns the heap size of a count of dropped messages and its key, which share their strings.

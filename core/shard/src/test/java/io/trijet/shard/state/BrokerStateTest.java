@@ -68,6 +68,9 @@ class BrokerStateTest {
                 new StateChange.KeyValuePut("ns", "key", "value".repeat(20_000)),
                 new StateChange.KeyValueDeleted("ns", "key"),
                 new StateChange.QueuesLocked("g", "10.0.0.1@1#2", List.of(QUEUE, new QueueKey("T", 4))),
+                new StateChange.QueuesLocked("g", new QueueLock("c", true, null), List.of(QUEUE)),
+                new StateChange.QueuesLocked("g", new QueueLock("c", false, new LockAge(5, 7)), List.of(QUEUE)),
+                new StateChange.LockClockSet(9, 6),
                 new StateChange.QueuesUnlocked("g", List.of()),
                 new StateChange.SettingsChanged(
                         7, "user:ann", new TreeMap<>(Map.of("in", "1000/s", "x", "")), List.of("out")),
@@ -116,6 +119,22 @@ class BrokerStateTest {
         assertThat(restored.state().catalog()).isEqualTo(busyState().catalog());
         assertThat(bytesOf(restored.state(), Integer.MAX_VALUE)).isEqualTo(bytes);
         assertThat(bytesOf(restored.state(), 1)).as("in small steps").isEqualTo(bytes);
+    }
+
+    @Test
+    void a_checkpoint_holds_the_ages_of_locks() {
+        var lock = new QueueLock("c", true, new LockAge(5, 7));
+        var state = busyState()
+                .after(new StateChange.LockClockSet(9, 6))
+                .after(new StateChange.QueuesLocked("g", lock, List.of(QUEUE)));
+
+        var locks = StateSnapshot.restore(MemorySegment.ofArray(bytesOf(state, 1)))
+                .state()
+                .locks();
+
+        assertThat(locks.get("g", QUEUE)).isEqualTo(lock);
+        assertThat(locks.clockMillis()).isEqualTo(9);
+        assertThat(locks.ageOf(lock)).hasValue(new LockAge(6, 7));
     }
 
     /// Members of the first release read and write these bytes.
