@@ -252,6 +252,7 @@ record ConsumerGroups(NodeQueries node, ClusterQueries cluster, Supplier<List<Fa
                     configs.stream().anyMatch(GroupConfig::orderly),
                     connected,
                     queues.orElse(List.of()),
+                    owners.expiringLocks(),
                     throttled(nodes),
                     isLate,
                     rates(replies),

@@ -7,12 +7,16 @@ import io.trijet.api.answer.ConsolePages.FailingGroup;
 import io.trijet.api.answer.ConsolePages.LagCause;
 import io.trijet.api.answer.GroupAccount;
 import io.trijet.entrance.history.BacklogCounter;
+import io.trijet.entrance.http.QueueOwners.ExpiringLock;
+import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.body.NodeActivity;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -30,6 +34,7 @@ final class LagCauses {
             boolean isOrdered,
             List<ConnectedClient> clients,
             List<ConsumedQueue> queues,
+            Map<MessageQueue, ExpiringLock> expiringLocks,
             List<NodeActivity.Throttled> throttled,
             boolean isLate,
             Optional<Rates> rates,
@@ -41,6 +46,11 @@ final class LagCauses {
             return account.map(known -> known.totals().retrying())
                     .orElseGet(() ->
                             queues.stream().mapToLong(ConsumedQueue::retried).sum());
+        }
+
+        Optional<ExpiringLock> expiringLock(ConsumedQueue queue) {
+            return Optional.ofNullable(
+                    expiringLocks.get(new MessageQueue(queue.topic(), queue.brokerName(), queue.queue())));
         }
     }
 
@@ -69,8 +79,12 @@ final class LagCauses {
                 .distinct()
                 .limit(MAX_NAMED)
                 .forEach(causes::add);
-        var stalled = group.queues.stream().filter(LagCauses::isStalled).toList();
-        var blocked = group.queues.stream()
+        causes.addAll(expiring(group));
+        var available = group.queues.stream()
+                .filter(queue -> group.expiringLock(queue).isEmpty())
+                .toList();
+        var stalled = available.stream().filter(LagCauses::isStalled).toList();
+        var blocked = available.stream()
                 .filter(queue -> isBlocked(queue, group.isOrdered))
                 .toList();
         blocked.stream().limit(MAX_NAMED).map(LagCauses::blocked).forEach(causes::add);
@@ -116,6 +130,34 @@ final class LagCauses {
                 "quota",
                 "The group is throttled by a quota: " + throttled.who() + " has " + throttled.quota() + " = "
                         + throttled.limit() + ".");
+    }
+
+    /// Reports the queues whose messages wait for a lock to expire, one cause for each owner, up to `MAX_NAMED`.
+    private static List<LagCause> expiring(Facts group) {
+        var byOwner = new TreeMap<String, Map<ConsumedQueue, ExpiringLock>>();
+        for (var queue : group.queues)
+            group.expiringLock(queue)
+                    .filter(_ -> queue.lag() > 0)
+                    .ifPresent(lock -> byOwner.computeIfAbsent(lock.owner(), _ -> new LinkedHashMap<>())
+                            .put(queue, lock));
+        return byOwner.values().stream()
+                .limit(MAX_NAMED)
+                .map(LagCauses::expiring)
+                .toList();
+    }
+
+    private static LagCause expiring(Map<ConsumedQueue, ExpiringLock> locks) {
+        var last = Collections.max(
+                locks.entrySet(),
+                Comparator.comparingLong(each -> each.getValue().leftMillis()));
+        var lock = last.getValue();
+        return new LagCause(
+                "lock-expiring",
+                "Client " + lock.owner()
+                        + (lock.isOwnerConnected() ? " has stopped renewing" : " is not connected, but still has")
+                        + " its lock on " + (locks.size() == 1 ? "queue " : locks.size() + " queues, such as ")
+                        + last.getKey().label() + ". Another consumer can take over in "
+                        + time(lock.leftMillis() + 999) + ".");
     }
 
     private static boolean isStalled(ConsumedQueue queue) {

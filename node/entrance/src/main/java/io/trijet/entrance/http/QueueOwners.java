@@ -19,6 +19,9 @@ final class QueueOwners {
     /// The owner and state of one queue. `standsMillis` is the time without progress, as measured by the leader.
     record Ownership(Optional<String> client, boolean isLocked, long standsMillis, boolean isHeld) {}
 
+    /// A lock whose owner has gone or has stopped renewing it. No other client gets the queue for `leftMillis`.
+    record ExpiringLock(String owner, boolean isOwnerConnected, long leftMillis) {}
+
     private final Map<MessageQueue, GroupActivity.Queue> atLeader = new HashMap<>();
     private final Map<MessageQueue, GroupActivity.Queue> lastRead = new HashMap<>();
     private final Map<String, String> ids;
@@ -37,6 +40,19 @@ final class QueueOwners {
                             seen,
                             BinaryOperator.minBy(Comparator.comparingLong(GroupActivity.Queue::readMillisAgo)));
             }
+    }
+
+    /// Returns the locks that are waiting to expire, by queue.
+    Map<MessageQueue, ExpiringLock> expiringLocks() {
+        var expiring = new HashMap<MessageQueue, ExpiringLock>();
+        atLeader.forEach((queue, seen) -> {
+            if (seen.lockExpiresMillis() > 0)
+                expiring.put(
+                        queue,
+                        new ExpiringLock(
+                                seen.lockOwner(), connected.contains(seen.lockOwner()), seen.lockExpiresMillis()));
+        });
+        return expiring;
     }
 
     Ownership of(MessageQueue queue) {

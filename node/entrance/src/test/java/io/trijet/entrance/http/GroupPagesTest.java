@@ -68,6 +68,31 @@ final class GroupPagesTest {
     }
 
     @Test
+    void a_dead_consumers_lock_is_named_and_its_successor_is_not_blamed_for_the_wait() throws Exception {
+        var node = cluster.start(directory, 1, "groups=a");
+        var client = node.connect();
+        client.send("a", "m");
+        client.createGroup("g", "a", 0);
+        client.subscribe("g", "T", MessageModel.CLUSTERING);
+        var lock = "{'consumerGroup':'g','clientId':'%s','mqSet':[{'topic':'T','brokerName':'a','queueId':0}]}";
+        client.ask(RequestCode.LOCK_BATCH_MQ, "", lock.formatted("dead"));
+        cluster.passSeconds(20);
+        client.ask(RequestCode.LOCK_BATCH_MQ, "", lock.formatted("dead"));
+        cluster.passSeconds(20);
+
+        var waiting = node.get("/v1/console/consumer?name=g").at("/causes");
+        assertThat(waiting.findValuesAsString("kind")).containsExactly("lock-expiring");
+        assertThat(waiting.toString()).contains("Client dead is not connected");
+
+        cluster.passSeconds(20);
+        client.ask(RequestCode.LOCK_BATCH_MQ, "", lock.formatted("g-client"));
+        var taken = node.get("/v1/console/consumer?name=g");
+        taken.has("/queues/0/owner", "'g-client'");
+        assertThat(taken.at("/causes").findValuesAsString("kind"))
+                .doesNotContain("lock-expiring", "ordered-queue-blocked", "client-stuck");
+    }
+
+    @Test
     void groups_with_many_queues_or_subscriptions_are_queried_in_batches() throws Exception {
         var node = cluster.start(directory, 1, "groups=a", "max-queues-per-topic=10000");
         var client = node.connect();

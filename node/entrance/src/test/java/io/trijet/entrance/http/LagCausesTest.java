@@ -9,9 +9,11 @@ import io.trijet.api.answer.ConsolePages.ConnectedClient;
 import io.trijet.api.answer.ConsolePages.ConsumedQueue;
 import io.trijet.api.answer.ConsolePages.LagCause;
 import io.trijet.entrance.history.BacklogCounter;
+import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.body.NodeActivity;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -21,6 +23,7 @@ class LagCausesTest {
     private boolean isPaused;
     private Optional<ConsolePages.FailingGroup> failing = Optional.empty();
     private boolean isOrdered;
+    private Map<MessageQueue, QueueOwners.ExpiringLock> expiring = Map.of();
     private boolean isLate = true;
     private List<ConnectedClient> clients = List.of(client("a", "*"), client("b", "*"));
     private List<NodeActivity.Throttled> throttled = List.of();
@@ -69,7 +72,16 @@ class LagCausesTest {
 
     private List<LagCause> causes(ConsumedQueue... queues) {
         return LagCauses.of(new LagCauses.Facts(
-                isPaused, isOrdered, clients, List.of(queues), throttled, isLate, rates, Optional.empty(), failing));
+                isPaused,
+                isOrdered,
+                clients,
+                List.of(queues),
+                expiring,
+                throttled,
+                isLate,
+                rates,
+                Optional.empty(),
+                failing));
     }
 
     private List<String> kinds(ConsumedQueue... queues) {
@@ -104,6 +116,23 @@ class LagCausesTest {
         isOrdered = true;
         assertThat(kinds(popped(1, 0))).containsExactly("ordered-queue-blocked");
         assertThat(kinds(popped(0, STUCK))).containsExactly("ordered-queue-blocked");
+    }
+
+    @Test
+    void a_lock_that_is_waiting_to_expire_is_the_only_cause_of_its_queue() {
+        var queue = new MessageQueue("T", "broker-a", 0);
+        expiring = Map.of(queue, new QueueOwners.ExpiringLock("dead", false, 4200));
+        assertThat(causes(pulled(50, "", false, STUCK)))
+                .containsExactly(new LagCause(
+                        "lock-expiring",
+                        "Client dead is not connected, but still has its lock on queue T/broker-a/0."
+                                + " Another consumer can take over in 5 s."));
+        assertThat(kinds(pulled(0, "", false, 0))).isEmpty();
+
+        expiring = Map.of(queue, new QueueOwners.ExpiringLock("a", true, 4200));
+        assertThat(causes(pulled(50, "a", true, STUCK)))
+                .singleElement()
+                .satisfies(cause -> assertThat(cause.text()).startsWith("Client a has stopped renewing its lock"));
     }
 
     @Test
