@@ -18,7 +18,8 @@ import io.trijet.protocol.json.JsonValue;
 import io.trijet.simulation.checker.QueueId;
 import java.util.List;
 
-/// Two ordered remoting consumers join and leave their group at different nodes, and compete for a queue's lock.
+/// Two ordered remoting consumers join and leave their group at different nodes. Two others compete for a queue's lock;
+/// they never unregister, which would release it.
 final class MembershipDrill implements Drill {
     private static final String GROUP = "ordered";
 
@@ -28,7 +29,7 @@ final class MembershipDrill implements Drill {
     private final ScenarioCluster stage;
     private final BlockingClient client;
     private final QueueId queue;
-    private String owner = "first";
+    private String owner = "third";
     private long lockedNanos;
 
     MembershipDrill(ScenarioCluster stage) {
@@ -55,7 +56,7 @@ final class MembershipDrill implements Drill {
     }
 
     private void passLockOn() {
-        var rival = owner.equals("first") ? "second" : "first";
+        var rival = owner.equals("third") ? "fourth" : "third";
         if (stage.world.nanos() - lockedNanos < LOCK_NANOS)
             stage.expect("a locked queue has one owner", lock(rival), false);
         client.succeed(queue.broker(), ClientRequests.lock(RequestCode.UNLOCK_BATCH_MQ, GROUP, owner, queue));
