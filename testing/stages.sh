@@ -15,7 +15,8 @@ readonly without_nodes=("$integration.tree" "$integration.launcher")
 
 # The programs that a stage needs, besides those in the tags of long tests.
 declare -rA programs_of=([virtual]='npm promtool mkfs.ext4 strace zsh' [clients]=npm [browser]='npm chromium'
-  [long-virtual]='promtool mkfs.ext4 strace zsh' [long-packages]='bc curl faketime haproxy ip npm promtool' [long-browser]='npm chromium')
+  [long-virtual]='promtool mkfs.ext4 strace zsh' [long-clusters]=haproxy
+  [long-packages]='bc curl faketime haproxy ip npm promtool' [long-browser]='npm chromium')
 
 stage_lint() {
   in_part lint 4 || return 0
@@ -83,6 +84,7 @@ stage_long-clusters() {
   for file in "${patient[@]}" "${alone[@]}"; do cluster_test "$file" --include-tag long; done
   await_shared
   ! in_part long-chaos 2 || job long-chaos briefly chaos --server --scenario rot-new --scenario kill-all
+  ! in_part long-day 3 || job long-day briefly chaos --day --length short --seed 1
 }
 
 stage_long-packages() {

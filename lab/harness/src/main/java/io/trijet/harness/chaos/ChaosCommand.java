@@ -8,7 +8,12 @@ import io.trijet.harness.chaos.scenario.Scenario;
 import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.harness.cluster.SecurityOptions;
 import io.trijet.harness.cluster.TemporaryPlace;
+import io.trijet.harness.day.DayOptions;
+import io.trijet.harness.day.DayRun;
 import io.trijet.harness.fault.FaultKind;
+import io.trijet.harness.machine.Prerequisite;
+import io.trijet.harness.peer.OldClient;
+import io.trijet.harness.peer.PeerOption;
 import io.trijet.protocol.text.TextTable;
 import io.trijet.tools.cli.Output;
 import io.trijet.tools.exit.ExitCode;
@@ -30,7 +35,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /// `trijet chaos`: injects faults of every kind into a temporary cluster, and reports whether the guarantees held.
 @Command(
@@ -43,6 +50,10 @@ import picocli.CommandLine.Option;
                     + " leaders per term, and time without service. Besides ordinary messages,"
                     + " the load has transactional orders, which must end as decided, and delayed reminders,"
                     + " which must arrive once and on time; a consumer selects both with an SQL92 filter.",
+            "--day plays an ordinary day instead: applications with default clients, 4.9 among them, run behind"
+                    + " HAProxy while faults, deployments and operators' actions happen one at a time. Every message"
+                    + " must reach each group within 10 s after a fault, and otherwise within 3 s."
+                    + " It needs haproxy, and downloads the 4.9 client once through Maven.",
             "Some scenarios need root or an external program; without it they are skipped"
                     + " and reported as not run. A run whose fault had no effect is void."
                     + " Progress goes to standard error, and the nodes' logs of each run to DIR/trijet-chaos-logs.",
@@ -50,6 +61,10 @@ import picocli.CommandLine.Option;
         })
 public final class ChaosCommand implements Callable<Integer> {
     private static final long MAX_MINUTES = 24 * 60;
+    private static final String HINT = "see ./trijet chaos --help";
+
+    @Spec
+    private CommandSpec command = CommandSpec.create();
 
     @Mixin
     private Output output = new Output();
@@ -71,6 +86,12 @@ public final class ChaosCommand implements Callable<Integer> {
     @Option(names = "--in-turn", description = "kill the nodes in rotation, in one run of --minutes")
     private boolean inTurn;
 
+    @Option(names = "--day", description = "play an ordinary day, and judge the delay of every message")
+    private boolean day;
+
+    @Mixin
+    private DayOptions dayOptions = new DayOptions();
+
     @Option(
             names = "--list",
             description = "list the scenarios, what their faults do and require, and what is not covered and why")
@@ -79,7 +100,7 @@ public final class ChaosCommand implements Callable<Integer> {
     @Option(
             names = "--seed",
             paramLabel = "S",
-            description = "seed for --random (default: chosen at random and printed)")
+            description = "seed for --random or --day (default: chosen at random and printed)")
     private Optional<Long> seed = Optional.empty();
 
     @Option(
@@ -116,6 +137,7 @@ public final class ChaosCommand implements Callable<Integer> {
     public Integer call() throws Failure, IOException, InterruptedException {
         requireOneMode();
         if (list) return list();
+        if (day) return runDay();
         var results = new ArrayList<ChaosResult>();
         try (var files = security.open(place.path())) {
             settings = files.security().settings();
@@ -132,19 +154,20 @@ public final class ChaosCommand implements Callable<Integer> {
     }
 
     private void requireOneMode() throws Failure {
-        long givenCount = List.of(!names.isEmpty(), all, random, inTurn, ci, list).stream()
+        long givenCount = List.of(!names.isEmpty(), all, random, inTurn, ci, day, list).stream()
                 .filter(given -> given)
                 .count();
         if (givenCount != 1)
-            throw usage("specify exactly one of --scenario, --all, --random, --in-turn, --ci and --list");
+            throw usage("specify exactly one of --scenario, --all, --random, --in-turn, --ci, --day and --list");
         if (mode == ClusterMode.SINGLE) throw usage("--mode must be raft, sync or async");
         if (minutes < 1 || minutes > MAX_MINUTES)
             throw usage("--minutes must be 1 to " + MAX_MINUTES + ", was " + minutes);
-        if (seed.isPresent() && !random) throw usage("--seed belongs to --random");
+        if (seed.isPresent() && !random && !day) throw usage("--seed belongs to --random or --day");
+        if (dayOptions.areGiven() && !day) throw usage("--length and --events belong to --day");
     }
 
     private static Failure usage(String what) {
-        return new Failure(ExitCode.USAGE, what, "see ./trijet chaos --help");
+        return new Failure(ExitCode.USAGE, what, HINT);
     }
 
     private List<Scenario> wanted() throws Failure {
@@ -164,8 +187,26 @@ public final class ChaosCommand implements Callable<Integer> {
         return wanted;
     }
 
+    private long firstSeed() {
+        return seed.orElseGet(() -> (long) new SecureRandom().nextInt(1_000_000));
+    }
+
+    private int runDay() throws Failure, InterruptedException {
+        if (mode != ClusterMode.RAFT) throw usage("--day needs mode raft");
+        for (var option : List.of("--minutes", "--server", "--report", "--users", "--tls"))
+            if (command.commandLine().getParseResult().hasMatchedOption(option))
+                throw usage(option + " does not apply to --day");
+        var events = Failure.checked(dayOptions::events, HINT);
+        if (!Prerequisite.HAPROXY.isMet())
+            throw new Failure(ExitCode.CONFIGURATION, "--day needs " + Prerequisite.HAPROXY.text(), "");
+        var setup = new DayRun.Setup(firstSeed(), events, place.path(), PeerOption.jars(OldClient.JARS, output));
+        var result = DayRun.run(setup, output::report);
+        output.print(result, result::toText);
+        return result.hasPassed() ? ExitCode.DONE : ExitCode.NO;
+    }
+
     private void runRandom(List<ChaosResult> results) throws IOException, InterruptedException {
-        long first = seed.orElseGet(() -> (long) new SecureRandom().nextInt(1_000_000));
+        long first = firstSeed();
         long end = System.nanoTime() + Duration.ofMinutes(minutes).toNanos();
         for (long number = first; System.nanoTime() - end < 0; number++)
             results.add(run(RandomScenario.draw("random-" + number, new Random(number))));

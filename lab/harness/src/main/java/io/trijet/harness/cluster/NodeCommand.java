@@ -44,6 +44,11 @@ public record NodeCommand(Path java, List<String> jvmArguments) {
         return new NodeCommand(OWN_JAVA, List.of("@" + argumentFile)).withNodeOptions();
     }
 
+    /// Returns this command with only the quick JIT compiler, which leaves more CPU time to other processes.
+    public NodeCommand withQuickCompiler() {
+        return with("-XX:TieredStopAtLevel=1");
+    }
+
     private NodeCommand withNodeOptions() {
         return with(Optional.ofNullable(System.getenv(OPTIONS)).orElse(""));
     }

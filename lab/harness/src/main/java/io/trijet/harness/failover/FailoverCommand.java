@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.failover;
 
+import io.trijet.harness.application.ApplicationLaunch;
+import io.trijet.harness.cluster.ClusterDirectory;
 import io.trijet.harness.cluster.ClusterException;
 import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.harness.cluster.ClusterPlan;
+import io.trijet.harness.cluster.ClusterSecurity;
 import io.trijet.harness.cluster.ClusterShape;
 import io.trijet.harness.cluster.NodeCommand;
 import io.trijet.harness.cluster.SecurityOptions;
 import io.trijet.harness.cluster.TemporaryCluster;
 import io.trijet.harness.cluster.TemporaryPlace;
 import io.trijet.harness.machine.Prerequisite;
+import io.trijet.harness.peer.OldClient;
 import io.trijet.harness.peer.PeerOption;
 import io.trijet.harness.peer.PeerProduct;
 import io.trijet.harness.peer.RocketMqCluster;
@@ -21,6 +25,7 @@ import io.trijet.tools.cli.Output;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -141,7 +146,9 @@ public final class FailoverCommand implements Callable<Integer> {
 
     @Option(
             names = "--all-clients",
-            description = "also measure an ordered producer, push, ordered and POP consumers, and version 5 clients")
+            description =
+                    "also measure the delay of each message to every kind of consumer, with the clients 4.9 (downloaded"
+                            + " once through Maven), 5.x and version 5")
     private boolean allClients;
 
     @Option(
@@ -187,6 +194,7 @@ public final class FailoverCommand implements Callable<Integer> {
 
     private Report measureTrijet(FailoverTrial.Settings settings) throws Failure, InterruptedException, IOException {
         var shape = Failure.checked(this::shape, HINT);
+        var oldClientJars = allClients ? oldClientJars() : Optional.<Path>empty();
         output.report("starting a cluster of " + shape.describe() + " ...");
         var below = place.path();
         List<TrialResult> results;
@@ -197,13 +205,40 @@ public final class FailoverCommand implements Callable<Integer> {
             keys.putAll(entrance.settings());
             keys.putAll(fault.settings());
             var setup = new Trial.Setup(shape, directory, keys, fault.isNetworkFault(), NodeCommand.ofThisProcess());
-            results = Trial.run(
-                    setup,
-                    output::report,
-                    trial -> trials(new FailoverTrial(
-                            trial, settings, entrance.open(trial.cluster(), fault == FailoverFault.CUT_LINK))::run));
+            results = Trial.run(setup, output::report, trial -> {
+                var addresses = entrance.open(trial.cluster(), fault == FailoverFault.CUT_LINK);
+                var others = settings.clientsPause().isEmpty()
+                        ? Optional.<OtherClients.Setup>empty()
+                        : Optional.of(new OtherClients.Setup(
+                                launch(trial, addresses, files.security(), oldClientJars),
+                                settings.clientsPause().get(),
+                                addresses.grpcNodePorts()));
+                return trials(new FailoverTrial(trial, settings, addresses.nameServers(), others)::run);
+            });
         }
         return Report.of(output.originalCommand(), shape.describe(), client(), results);
+    }
+
+    /// Returns the jars of the 4.9 client. If they cannot be downloaded, the other clients are still measured.
+    private Optional<Path> oldClientJars() throws InterruptedException {
+        try {
+            return Optional.of(PeerOption.jars(OldClient.JARS, output));
+        } catch (Failure e) {
+            output.report("the 4.9 client is not measured: " + e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    /// Prepares the directory in which the logs of the nodes and of the applications outlast the run.
+    private ApplicationLaunch launch(
+            Trial trial, Entrance.Addresses addresses, ClusterSecurity files, Optional<Path> oldClientJars)
+            throws IOException {
+        var logs = place.path().toAbsolutePath().resolve("trijet-chaos-logs").resolve("failover-" + fault);
+        ClusterDirectory.deleteTree(logs);
+        trial.cluster().keepLogsIn(logs.resolve("cluster"));
+        var launch = new ApplicationLaunch(addresses.nameServers(), addresses.endpoints(), files, logs, oldClientJars);
+        output.report("remoting clients " + launch.versions() + "; logs and ledgers: " + logs);
+        return launch;
     }
 
     private List<TrialResult> trials(Series series) throws Failure, IOException, InterruptedException {
@@ -277,7 +312,9 @@ public final class FailoverCommand implements Callable<Integer> {
         return "trial " + result.trial() + ": gap " + result.longestGapMillis() + " ms, failed sends "
                 + result.failedSends() + why + ", broker names " + result.shards() + ", phases " + result.phases()
                 + ", lost " + result.proof().lost() + ", " + result.consumer()
-                + (result.allClients().longestGapMillis().isEmpty() ? "" : ", " + result.allClients())
+                + (result.allClients().longestDelayMillis().isEmpty()
+                        ? ""
+                        : ", delays " + result.allClients().longestDelayMillis())
                 + (result.latencies() == null ? "" : ", " + result.latencies());
     }
 

@@ -15,7 +15,6 @@ import io.trijet.harness.trial.InjectedFault;
 import io.trijet.harness.trial.Trial;
 import io.trijet.harness.workload.ConsumingApplication;
 import io.trijet.harness.workload.ConsumingApplication.Subscription;
-import io.trijet.harness.workload.EveryKindOfClient;
 import io.trijet.harness.workload.LeaderProbes;
 import io.trijet.harness.workload.SendingApplication;
 import io.trijet.tools.exit.Failure;
@@ -27,6 +26,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.rocketmq.client.consumer.MessageSelector;
 
 /// One failover trial: settles the cluster, starts a sending application, injects the fault, measures its cost,
@@ -52,7 +52,8 @@ final class FailoverTrial {
     private final TemporaryCluster cluster;
     private final Settings settings;
     private final PreferredLeaders preferredLeaders;
-    private final EveryKindOfClient.Cluster entrance;
+    private final String nameServers;
+    private final Optional<OtherClients.Setup> otherClients;
 
     /// The settings of a failover trial. `observe` is the minimum time to keep sending after the fault, and `pause`
     /// is how long a paused node stays paused. If `restart` is set, a killed node is restarted immediately. If
@@ -75,8 +76,9 @@ final class FailoverTrial {
         }
     }
 
-    FailoverTrial(Trial trial, Settings settings, EveryKindOfClient.Cluster entrance) {
-        this.entrance = entrance;
+    FailoverTrial(Trial trial, Settings settings, String nameServers, Optional<OtherClients.Setup> otherClients) {
+        this.nameServers = nameServers;
+        this.otherClients = otherClients;
         this.trial = trial;
         this.cluster = trial.cluster();
         this.settings = settings;
@@ -90,12 +92,13 @@ final class FailoverTrial {
         var topic = "failover-" + number;
         trial.createTopic(topic, QUEUES);
         trial.createTopic(PROBE_TOPIC, 1);
-        var nameServers = entrance.nameServers();
         var run = SentMessageId.newRun();
         var pace = settings.traffic();
         try (var _ = ClusterWatchdog.start(cluster, settings.watchdog());
                 var consumption = ConsumingApplication.start(nameServers, settings.subscription(topic, run));
-                var others = OtherClients.start(trial, entrance, topic + "-clients", settings.clientsPause());
+                var others = otherClients.isEmpty()
+                        ? null
+                        : OtherClients.start(trial, otherClients.get(), topic + "-clients");
                 var traffic = trial.useLoad(SendingApplication.start(nameServers, topic, run, pace))) {
             trial.hold(WARM_UP);
             if (traffic.acknowledgedCount() == 0)
@@ -104,10 +107,10 @@ final class FailoverTrial {
             if (!Polling.until(CONSUMER_IS_BACK_WITHIN, POLL, () -> consumption.hasReceivedFrom(brokerNames)))
                 return TrialResult.voided(
                         number, "the consumer did not receive messages from every broker name before the fault");
-            var stuck = others.awaitWorking(CONSUMER_IS_BACK_WITHIN);
+            var stuck = others == null ? Set.of() : others.awaitWorking(settings.fault(), CONSUMER_IS_BACK_WITHIN);
             if (!stuck.isEmpty())
                 return TrialResult.voided(number, "these clients made no progress before the fault: " + stuck);
-            var runningTrial = new RunningTrial(number, topic, traffic, consumption, others);
+            var runningTrial = new RunningTrial(number, topic, traffic, consumption, Optional.ofNullable(others));
             return switch (settings.fault()) {
                 case ROLLING -> rolling(runningTrial);
                 case CUT_LINK -> cutLink(runningTrial);
@@ -123,7 +126,16 @@ final class FailoverTrial {
             String topic,
             SendingApplication traffic,
             ConsumingApplication consumption,
-            OtherClients others) {}
+            Optional<OtherClients> others) {
+        boolean areOthersWorking() throws ClusterException {
+            return others.isEmpty() || others.get().areWorking();
+        }
+
+        void stopProducers() throws IOException, InterruptedException {
+            if (others.isPresent()) others.get().stopProducers();
+            traffic.stop();
+        }
+    }
 
     // ---- Fault on a leader
 
@@ -152,8 +164,7 @@ final class FailoverTrial {
             var change = new SwitchWatch(cluster, fault, busiest);
             boolean isConsumerBack = awaitRecovery(fault, probes, change, runningTrial);
             var watch = new ConsumerResult.Watch(brokerNames, fault.atNanos(), System.nanoTime(), isConsumerBack);
-            runningTrial.traffic().stop();
-            runningTrial.others().stop();
+            runningTrial.stopProducers();
             trial.play("heal, settle");
             change.poll();
             return result(
@@ -182,7 +193,7 @@ final class FailoverTrial {
             change.poll();
             boolean isBack = fault.led().keySet().stream()
                             .allMatch(brokerName -> isBack(fault, brokerName, probes, runningTrial.consumption()))
-                    && (passed < min.toNanos() || runningTrial.others().areWorking());
+                    && (passed < min.toNanos() || runningTrial.areOthersWorking());
             if (passed >= (isBack ? min.toNanos() : longest)) return isBack;
             trial.hold(POLL);
         }
@@ -220,8 +231,7 @@ final class FailoverTrial {
         boolean isBack = awaitProgress(fault, reaction, runningTrial);
         var watch = new ConsumerResult.Watch(cluster.plan().brokerNames(), fault.atNanos(), System.nanoTime(), isBack);
         trial.play("heal");
-        runningTrial.others().stop();
-        runningTrial.traffic().stop();
+        runningTrial.stopProducers();
         if (!fault.hadEffect()) return TrialResult.voided(runningTrial.number(), "the cut held back no traffic");
         var measured = new FailoverMeasurements(List.of(), reaction.phases(), failedInFlight(runningTrial, fault));
         return result(runningTrial, fault.node().name(), watch, measured);
@@ -230,7 +240,7 @@ final class FailoverTrial {
     /// Waits until the minimum observation time has passed and every client makes progress on every shard. Returns
     /// false if that times out.
     private boolean awaitProgress(InjectedFault fault, CutLinkWatch reaction, RunningTrial runningTrial)
-            throws InterruptedException {
+            throws ClusterException, InterruptedException {
         var plan = cluster.plan();
         long observedMillis = fault.atMillis() + settings.observe().toMillis();
         return Polling.until(settings.observe().plus(CONSUMER_IS_BACK_WITHIN), POLL, () -> {
@@ -239,7 +249,7 @@ final class FailoverTrial {
             reaction.observe(reports, fault.millisUntil(System.nanoTime()));
             return plan.brokerNames().stream()
                             .allMatch(name -> runningTrial.consumption().hasSince(name, observedMillis))
-                    && runningTrial.others().areWorking();
+                    && runningTrial.areOthersWorking();
         });
     }
 
@@ -249,8 +259,7 @@ final class FailoverTrial {
         long began = System.nanoTime();
         trial.play(settings.fault().steps());
         var watch = new ConsumerResult.Watch(cluster.plan().brokerNames(), began, System.nanoTime(), true);
-        runningTrial.traffic().stop();
-        runningTrial.others().stop();
+        runningTrial.stopProducers();
         return result(runningTrial, "all", watch, new FailoverMeasurements(List.of(), Map.of(), 0));
     }
 
@@ -271,7 +280,12 @@ final class FailoverTrial {
         runningTrial
                 .consumption()
                 .awaitAll(acknowledged.stream().map(Acknowledged::place).toList(), CONSUMER_CATCH_UP_TIMEOUT);
-        var proof = runningTrial.others().prove(trial.verify(runningTrial.topic(), acknowledged));
+        var proof = trial.verify(runningTrial.topic(), acknowledged);
+        var others = OtherClients.Result.NONE;
+        if (runningTrial.others().isPresent()) {
+            others = runningTrial.others().get().result(watch.fromNanos(), watch.toNanos());
+            proof = proof.and(runningTrial.others().get().prove());
+        }
         return new TrialResult(
                 runningTrial.number(),
                 "",
@@ -286,7 +300,7 @@ final class FailoverTrial {
                 proof,
                 cluster.leaders().contested().isEmpty(),
                 ConsumerResult.of(runningTrial.consumption().deliveries(), acknowledged, watch),
-                runningTrial.others().result(watch.fromNanos(), watch.toNanos()),
+                others,
                 settings.fault().isSlowness()
                         ? Latencies.of(traffic.sent(), watch.brokerNames(), watch.fromNanos())
                         : null);

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.trijet.harness.evidence.VerificationResult;
 import io.trijet.harness.failover.TrialResult.ConsumerResult;
 import io.trijet.harness.failover.TrialResult.ShardResult;
+import io.trijet.harness.promise.VerdictText;
 import io.trijet.protocol.text.TextTable;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -128,10 +129,23 @@ record Report(String command, String cluster, String client, List<TrialResult> t
                     + counted.stream()
                             .mapToLong(trial -> trial.allClients().failedSends())
                             .sum() + "\n");
+        text.append(delays(counted));
         for (var trial : counted)
             if (trial.latencies() != null) text.append("trial " + trial.trial() + ": " + trial.latencies() + "\n");
         text.append(byName("PHASE", counted.stream().map(TrialResult::phases).toList()));
         return text + "\n" + verdict();
+    }
+
+    /// Returns the delays of the messages of `--all-clients`, their excuses, and the violations of the promise.
+    private static String delays(List<TrialResult> counted) {
+        var results = counted.stream().map(TrialResult::allClients).toList();
+        var text = new StringBuilder(byName(
+                "MESSAGE'S LONGEST DELAY",
+                results.stream().map(OtherClients.Result::longestDelayMillis).toList()));
+        text.append(VerdictText.excused(
+                results.stream().flatMap(result -> result.excused().stream()).toList()));
+        for (var result : results) text.append(VerdictText.violations(result.violations()));
+        return text.toString();
     }
 
     private TextTable table() {

@@ -54,7 +54,8 @@ record TrialResult(
                 && proof.outOfOrder() == 0
                 && !Boolean.FALSE.equals(proof.replicasIdentical())
                 && !Boolean.FALSE.equals(oneLeaderPerTerm)
-                && consumer.skipped() == 0;
+                && consumer.skipped() == 0
+                && allClients.holdsGuarantees();
     }
 
     static TrialResult voided(int trial, String why) {

@@ -24,7 +24,7 @@ import org.apache.rocketmq.client.apis.producer.Producer;
 public record GrpcAccess(String endpoints, Optional<Credentials> user) {
     public static final ClientServiceProvider SDK = ClientServiceProvider.loadService();
 
-    private ClientConfiguration configuration() {
+    public ClientConfiguration configuration() {
         var settings = ClientConfiguration.newBuilder().setEndpoints(endpoints).enableSsl(ClientTls.isOn());
         user.ifPresent(
                 own -> settings.setCredentialProvider(new StaticSessionCredentialsProvider(own.user(), own.secret())));

@@ -13,6 +13,7 @@ public enum Prerequisite {
     STRACE("strace (apt-get install strace), and root or a kernel that allows tracing child processes"),
     VOLUME("root, mkfs.ext4 (apt-get install e2fsprogs), and a kernel with loop devices"),
     SLOW_DISK("root, mkfs.ext4 and losetup (apt-get install e2fsprogs mount), and a kernel with loop devices and FUSE"),
+    HAPROXY("HAProxy (apt-get install haproxy)"),
     FAKETIME("libfaketime (apt-get install faketime)"),
     CGROUP("root, and the memory controller of cgroup v1 at /sys/fs/cgroup/memory"),
     CPU_CONTROLLER("root, and the cpu controller of cgroup v1 at /sys/fs/cgroup/cpu");
@@ -50,10 +51,16 @@ public enum Prerequisite {
             case STRACE -> isRoot() && isOnPath("strace");
             case VOLUME -> isRoot() && isOnPath("mkfs.ext4") && Files.exists(LOOP_DEVICES);
             case SLOW_DISK -> VOLUME.isMet() && isOnPath("losetup") && Files.exists(Path.of("/dev/fuse"));
+            case HAPROXY -> haproxy().isPresent() || isOnPath("haproxy");
             case FAKETIME -> fakeTimeLibrary().isPresent();
             case CGROUP -> isRoot() && Files.isWritable(MEMORY_CONTROLLER.resolve("cgroup.procs"));
             case CPU_CONTROLLER -> isRoot() && Files.isWritable(CPU_GROUPS.resolve("cpu.cfs_quota_us"));
         };
+    }
+
+    /// Returns the path of a distribution's HAProxy, which is not on an ordinary user's `PATH`; empty if there is none.
+    public static Optional<Path> haproxy() {
+        return Optional.of(Path.of("/usr/sbin/haproxy")).filter(Files::isExecutable);
     }
 
     /// Returns the path of the multithreaded libfaketime; empty if it is not installed.

@@ -16,15 +16,15 @@ import java.nio.file.StandardCopyOption;
 import java.util.Objects;
 import java.util.Optional;
 
-/// The jars of a product's broker and its dependencies, downloaded once through Maven with the user's settings and
+/// The jars of a product and its dependencies, downloaded once through Maven with the user's settings and
 /// cached for later runs.
 ///
 /// They are downloaded into a sibling directory that is renamed when complete, so the final directory is never partial.
-public record PeerJars(PeerProduct product, Path directory, String maven) {
+public record PeerJars(MavenDownload product, Path directory, String maven) {
     private static final String JARS = "lib";
 
     /// Returns an instance that uses the user's cache directory and the `mvn` on the `PATH`.
-    public static PeerJars ofThisUser(PeerProduct product) {
+    public static PeerJars ofThisUser(MavenDownload product) {
         var directory = UserCache.directory().resolve("peers").resolve(product.word() + "-" + product.version());
         return new PeerJars(product, directory, "mvn");
     }

@@ -50,7 +50,7 @@ public final class PeerOption {
     }
 
     /// Returns the directory of the product's jars, downloading them if necessary.
-    public static Path jars(PeerProduct product, Output output) throws Failure, InterruptedException {
+    public static Path jars(MavenDownload product, Output output) throws Failure, InterruptedException {
         var jars = PeerJars.ofThisUser(product);
         var found = jars.find();
         if (found.isPresent()) return found.get();

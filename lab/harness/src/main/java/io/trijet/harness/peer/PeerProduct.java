@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 
 /// Another product whose brokers can be measured like Trijet's: its name, and which of its jars must be present. Maven
 /// reads the rest from the resource `WORD-pom.xml`.
-public enum PeerProduct {
+public enum PeerProduct implements MavenDownload {
     ROCKETMQ("Apache RocketMQ", "5.5.0", 102),
     KAFKA("Apache Kafka", "4.0.0", 40);
 
@@ -34,26 +34,28 @@ public enum PeerProduct {
     }
 
     /// Returns the name used on the command line.
+    @Override
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /// Returns the display name, with the version.
+    @Override
     public String title() {
         return title + " " + version;
     }
 
-    String version() {
+    @Override
+    public String version() {
         return version;
     }
 
-    /// Returns the approximate download size when Maven has nothing cached.
-    int megabytes() {
+    @Override
+    public int megabytes() {
         return megabytes;
     }
 
-    /// Returns the names of the jars that must be present for the product to run.
-    List<String> neededJars() {
+    @Override
+    public List<String> neededJars() {
         var artifacts = switch (this) {
             case ROCKETMQ -> List.of("rocketmq-namesrv", "rocketmq-broker", "rocketmq-proxy");
             case KAFKA -> List.of("kafka_2.13", "kafka-clients");

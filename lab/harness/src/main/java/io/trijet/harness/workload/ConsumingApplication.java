@@ -62,17 +62,7 @@ public final class ConsumingApplication implements AutoCloseable {
     }
 
     public static ConsumingApplication start(String nameServers, Subscription subscription) throws ClusterException {
-        return start(new ConsumingApplication(nameServers, subscription));
-    }
-
-    /// Starts a consumer in POP mode. The group's request mode for the topic must already be POP.
-    static ConsumingApplication popping(String nameServers, Subscription subscription) throws ClusterException {
         var application = new ConsumingApplication(nameServers, subscription);
-        application.consumer.setClientRebalance(false);
-        return start(application);
-    }
-
-    private static ConsumingApplication start(ConsumingApplication application) throws ClusterException {
         try {
             application.begin();
             return application;

@@ -33,7 +33,12 @@ final class ReportTest {
                 new VerificationResult(lost, 0, 0, replicasAgree),
                 replicasAgree,
                 new ConsumerResult(gapMillis * 10, gapMillis, true, 1_000, 2, 0),
-                new OtherClients.Result(Map.of("ordered producer", gapMillis * 3), 0),
+                new OtherClients.Result(
+                        Map.of("ordered producer", gapMillis * 3),
+                        0,
+                        Map.of("Java 4.9 push", gapMillis * 4),
+                        List.of(),
+                        List.of()),
                 null);
     }
 

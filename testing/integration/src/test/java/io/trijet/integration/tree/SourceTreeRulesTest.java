@@ -62,10 +62,10 @@ final class SourceTreeRulesTest {
 
     private static final Pattern PROCESS = Pattern.compile("ProcessBuilder|\\.exec\\(");
 
-    /// For measurements beside other products: the `main` of one in a process that we started, and Kafka's
-    /// producer and consumer.
+    /// For measurements beside other products: the `main` of one in a process that we started, Kafka's
+    /// producer and consumer, and an enum that RocketMQ's clients have in different packages.
     private static final Set<String> CALLS_OTHER_PRODUCTS =
-            Set.of("ChildMain.java", "KafkaClient.java", "KafkaReader.java");
+            Set.of("ChildMain.java", "KafkaClient.java", "KafkaReader.java", "RemotingConsumers.java");
 
     private static final Set<String> STARTS_PROCESSES = Set.of(
             "ParentProcess.java",
@@ -81,6 +81,7 @@ final class SourceTreeRulesTest {
             "EarlierBuild.java",
             "BuildRounds.java",
             "GeneratorProcess.java",
+            "ApplicationProcess.java",
             // An operator's command, which runs the keytool of the Java runtime.
             "Issuer.java");
 

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.day;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.trijet.harness.promise.PromiseVerdict;
+import io.trijet.harness.promise.VerdictText;
+
+/// The result of a day. Its JSON is the output of `trijet chaos --day -o json`. `unfinished` says why the day ended
+/// early, and is empty if it did not.
+public record DayResult(
+        long seed,
+        String remotingClients,
+        String unfinished,
+        String logs,
+        @JsonUnwrapped PromiseVerdict verdict) {
+    @JsonProperty("passed")
+    public boolean hasPassed() {
+        return unfinished.isEmpty() && verdict.violations().isEmpty();
+    }
+
+    public String toText() {
+        return "longest delay of a message in seconds, without what is excused (remoting clients " + remotingClients
+                + ")\n\n"
+                + VerdictText.delays(verdict.events())
+                + VerdictText.excused(verdict.excused())
+                + "\n"
+                + VerdictText.violations(verdict.violations())
+                + (unfinished.isEmpty() ? "" : "NOT FINISHED: " + unfinished + "\n")
+                + "logs and ledgers: " + logs + "\n"
+                + "seed " + seed + ": " + verdict.acknowledged() + " messages acknowledged, " + verdict.listenerCalls()
+                + " listener calls, " + verdict.duplicates() + " duplicates, " + verdict.failedSends()
+                + " failed sends: "
+                + (hasPassed() ? "passed" : "FAILED") + "\n";
+    }
+}

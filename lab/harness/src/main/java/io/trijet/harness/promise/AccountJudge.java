@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.promise;
+
+import io.trijet.harness.ledger.ClientLedger;
+import io.trijet.harness.ledger.LedgerEntry;
+import io.trijet.harness.ledger.LedgerMessage;
+import io.trijet.harness.ledger.LedgerReader;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// Compares what `group describe` reports with the ledger, once the group has consumed everything that is due. Pure.
+public record AccountJudge(ClientLedger ledger) {
+    /// What `group describe` reports. `deadLetters` includes those that retention has deleted, and `dropped` counts all
+    /// other drops. `causes` are its reasons why the group is behind.
+    public record Described(long owed, long dropped, long deadLetters, List<String> causes) {}
+
+    /// The counts that agree with the ledger. A send that was repeated may be stored once per attempt.
+    private record Range(long min, long max) {
+        boolean contains(long count) {
+            return min <= count && count <= max;
+        }
+
+        @Override
+        public String toString() {
+            return min == max ? "" + min : min + " to " + max;
+        }
+    }
+
+    /// Returns the differences as text, or empty if there are none.
+    public Optional<String> differences(LedgerReader group, Described described) {
+        var owed = owed(group);
+        var dead = deadLetters(group);
+        if (owed.contains(described.owed)
+                && dead.contains(described.deadLetters)
+                && described.dropped == 0
+                && described.causes.isEmpty()) return Optional.empty();
+        return Optional.of("group describe reports owed " + described.owed + ", dead letters " + described.deadLetters
+                + ", dropped " + described.dropped + ", causes " + described.causes + "; the ledger has owed " + owed
+                + ", dead letters " + dead + ", dropped 0");
+    }
+
+    /// Counts the messages that are not due yet, including those that the group's filter will skip.
+    private Range owed(LedgerReader group) {
+        var far = ledger.messages(group.role().topic()).stream()
+                .filter(LedgerMessage::isFarDelayed)
+                .toList();
+        return new Range(
+                far.stream().filter(message -> message.ack().isPresent()).count(),
+                far.stream().mapToLong(LedgerMessage::attemptCount).sum());
+    }
+
+    private static Range deadLetters(LedgerReader group) {
+        var last = group.failures().stream()
+                .filter(call -> call.attempt() >= group.role().lastAttempt())
+                .map(LedgerEntry.Call::id)
+                .toList();
+        return new Range(Set.copyOf(last).size(), last.size());
+    }
+}

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.promise;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.harness.ledger.ClientKind;
+import io.trijet.harness.ledger.ClientLibrary;
+import io.trijet.harness.ledger.LedgerMessage;
+import io.trijet.harness.ledger.MessageTag;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class AccountJudgeTest {
+    @ParameterizedTest
+    @CsvSource({
+        "1, 0, 1, '', true",
+        "2, 0, 1, '', true",
+        "0, 0, 1, '', false",
+        "3, 0, 1, '', false",
+        "1, 1, 1, '', false",
+        "1, 0, 0, '', false",
+        "1, 0, 2, '', false",
+        "1, 0, 1, client-stuck, false"
+    })
+    void a_description_agrees_with_a_dead_letter_and_a_delayed_message_that_was_sent_twice(
+            long owed, long dropped, long deadLetters, String cause, boolean agrees) {
+        var day = new LedgerScript(ClientLibrary.GRPC, ClientKind.PUSH);
+        day.attempt("m-1", 1, MessageTag.PLAIN, LedgerMessage.FAR_DELAY);
+        day.send("m-1", 2, MessageTag.PLAIN, LedgerMessage.FAR_DELAY);
+        day.send("m-2", 3, MessageTag.POISON, Duration.ZERO);
+        day.fail("m-2", 4, day.group.lastAttempt());
+        var described =
+                new AccountJudge.Described(owed, dropped, deadLetters, cause.isEmpty() ? List.of() : List.of(cause));
+
+        var differences = new AccountJudge(day.ledger)
+                .differences(day.ledger.readers().iterator().next(), described);
+
+        assertThat(differences.isEmpty()).isEqualTo(agrees);
+    }
+}

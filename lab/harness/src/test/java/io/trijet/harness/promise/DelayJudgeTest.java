@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.promise;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.harness.ledger.ClientKind;
+import io.trijet.harness.ledger.ClientLibrary;
+import io.trijet.harness.ledger.MessageTag;
+import io.trijet.harness.promise.RunTimeline.Nature;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class DelayJudgeTest {
+    private final LedgerScript day = new LedgerScript(ClientLibrary.JAVA_5, ClientKind.PUSH);
+
+    /// Requires that a message that was sent at `sent` may arrive at `deadline`, and no later.
+    private static void assertDeadline(Supplier<LedgerScript> script, double sent, double deadline) {
+        for (boolean isLate : List.of(false, true)) {
+            var day = script.get();
+            day.send("m-1", sent);
+            day.consume("m-1", deadline + (isLate ? 0.001 : 0));
+            assertThat(day.broken()).isEqualTo(isLate ? List.of("late") : List.of());
+        }
+    }
+
+    /// Returns a script in which something happens at 100 s, and a planned action at 112 s.
+    private static LedgerScript after(String event, ClientLibrary library, ClientKind kind) {
+        var day = new LedgerScript(library, kind);
+        switch (event) {
+            case "kill" -> day.period(event, Nature.CLUSTER_FAULT, 100);
+            case "crash", "deploy" -> day.restart(event.equals("crash"), 100);
+            case "queues" -> day.timeline.add(new RunTimeline.NewQueues(LedgerScript.TOPIC, LedgerScript.micros(100)));
+            case "other-queues" -> day.timeline.add(new RunTimeline.NewQueues("other", LedgerScript.micros(100)));
+            default -> day.period(event, Nature.PLANNED, 100);
+        }
+        day.period("transfer", Nature.PLANNED, 112);
+        return day;
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            # The limits, and where a fault's limit begins and ends.
+            drain,        JAVA_5, PUSH,         101, 104
+            kill,         JAVA_5, PUSH,         101, 111
+            kill,         JAVA_5, PUSH,          98, 108
+            kill,         JAVA_5, PUSH,          96,  99
+            kill,         JAVA_5, PUSH,         111, 121
+            kill,         JAVA_5, PUSH,         113, 116
+            # A node's fault excuses only pulls that no node can restart, and a chosen invisible time.
+            kill,         JAVA_4, PUSH,         101, 111
+            kill,         JAVA_4, ORDERED,      101, 111
+            kill,         GRPC,   PUSH,         101, 111
+            kill,         GRPC,   ORDERED,      101, 111
+            kill,         JAVA_5, LITE_PULL,    101, 111
+            kill,         JAVA_4, LITE_PULL,    101, 140
+            kill,         JAVA_4, BROADCASTING, 125, 140
+            kill,         JAVA_5, POP,          101, 170
+            kill,         JAVA_5, POP,          104, 114
+            kill,         GRPC,   SIMPLE,       101, 120
+            drain,        JAVA_4, LITE_PULL,    101, 104
+            drain,        GRPC,   SIMPLE,       101, 104
+            # A crashed consumer's locks and messages.
+            crash,        JAVA_5, ORDERED,      101, 140
+            crash,        JAVA_5, ORDERED,      133, 140
+            crash,        JAVA_5, ORDERED,      141, 144
+            crash,        JAVA_5, ORDERED,       90,  93
+            crash,        JAVA_5, PUSH,         101, 111
+            crash,        GRPC,   PUSH,          99, 130
+            crash,        GRPC,   PUSH,         113, 116
+            crash,        GRPC,   ORDERED,      113, 130
+            deploy,       JAVA_5, ORDERED,      101, 104
+            deploy,       GRPC,   PUSH,         101, 104
+            # This process never starts again.
+            deploy,       JAVA_5, BROADCASTING, 101, 163
+            # Routes.
+            queues,       JAVA_4, PUSH,         120, 153
+            queues,       JAVA_4, PUSH,         160, 163
+            queues,       GRPC,   PUSH,         120, 123
+            other-queues, JAVA_4, PUSH,         120, 123
+            """)
+    void a_message_has_a_deadline(String event, ClientLibrary library, ClientKind kind, double sent, double deadline) {
+        assertDeadline(() -> after(event, library, kind), sent, deadline);
+    }
+
+    @Test
+    void a_stopped_broadcasting_process_is_excused_until_it_has_started_again() {
+        assertDeadline(
+                () -> {
+                    var script = after("deploy", ClientLibrary.JAVA_5, ClientKind.BROADCASTING);
+                    script.started(106);
+                    return script;
+                },
+                101,
+                109);
+    }
+
+    @Test
+    void an_old_consumer_loses_its_pulls_only_in_its_first_seconds() {
+        assertDeadline(
+                () -> {
+                    var script = after("kill", ClientLibrary.JAVA_4, ClientKind.PUSH);
+                    script.started(95);
+                    return script;
+                },
+                101,
+                140);
+    }
+
+    @Test
+    void a_leader_change_does_not_prolong_the_excuse_for_a_crashed_consumers_lock() {
+        assertDeadline(
+                () -> {
+                    var script = after("crash", ClientLibrary.JAVA_5, ClientKind.ORDERED);
+                    script.period("kill", Nature.CLUSTER_FAULT, 125);
+                    return script;
+                },
+                101,
+                140);
+    }
+
+    @Test
+    void a_late_message_is_reported_with_its_group_queue_times_and_event() {
+        day.period("kill", Nature.CLUSTER_FAULT, 10);
+        day.send("m-1", 11);
+        day.send("m-2", 12);
+        day.consume("m-1", 42);
+        day.consume("m-2", 42);
+
+        var verdict = day.verdict();
+
+        assertThat(VerdictText.violations(verdict.violations()))
+                .isEqualTo("VIOLATION late at 11.0 s (kill), orders-java5-push: message m-1 in orders/broker-a/0 waited"
+                        + " 31.0 s for its delivery from 1970-01-01T00:16:51Z; the limit is 10.0 s (and 1 more)\n");
+        assertThat(verdict.events().getLast().longestDelayMillis()).containsEntry("Java 5.x push", 31_000L);
+        assertThat(VerdictText.delays(verdict.events())).containsPattern("kill +10 +10 +0.0 +31.0 !");
+    }
+
+    @Test
+    void an_excused_wait_is_listed_whole_and_counts_for_its_cause() {
+        var script = after("crash", ClientLibrary.JAVA_4, ClientKind.ORDERED);
+        script.send("m-1", 101);
+        script.consume("m-1", 136);
+
+        var verdict = script.verdict();
+
+        assertThat(VerdictText.excused(verdict.excused())).contains("crashed-lock", "Java 4.9 ordered: up to 35.0 s");
+        assertThat(verdict.events().get(1).longestDelayMillis()).containsEntry("Java 4.9 ordered", 6_000L);
+    }
+
+    @Test
+    void a_send_is_judged_from_its_first_attempt() {
+        day.attempt("m-1", 1, MessageTag.PLAIN, Duration.ZERO);
+        day.send("m-1", 4.5);
+        day.consume("m-1", 4.6);
+
+        assertThat(day.verdict().violations()).singleElement().asString().contains("3.5 s for its send");
+    }
+
+    @Test
+    void a_delayed_message_is_judged_from_its_delivery_time() {
+        day.send("m-1", 1, MessageTag.PLAIN, Duration.ofSeconds(5));
+        day.consume("m-1", 9);
+        assertThat(day.broken()).isEmpty();
+
+        day.send("m-2", 1, MessageTag.PLAIN, Duration.ofSeconds(5));
+        day.consume("m-2", 9.1);
+        assertThat(day.broken()).containsExactly("late");
+    }
+
+    @Test
+    void a_retry_is_judged_from_the_end_of_its_delay() {
+        day.send("m-1", 1);
+        day.fail("m-1", 1, 1);
+        day.consume("m-1", 5);
+        assertThat(day.broken()).isEmpty();
+
+        day.send("m-2", 1);
+        day.fail("m-2", 1, 1);
+        day.consume("m-2", 5.1);
+        assertThat(day.broken()).containsExactly("late");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ORDERED, 5", "PUSH, 4"})
+    void only_an_ordered_queue_waits_for_the_retry_of_another_message(ClientKind kind, double deadline) {
+        assertDeadline(
+                () -> {
+                    var script = new LedgerScript(ClientLibrary.JAVA_5, kind);
+                    script.send("m-0", 1);
+                    script.fail("m-0", 1, 1);
+                    script.consume("m-0", 2);
+                    return script;
+                },
+                1,
+                deadline);
+    }
+
+    @Test
+    void a_message_from_before_the_first_period_may_be_late_but_not_lost() {
+        day.send("m-1", -30);
+        day.consume("m-1", -1);
+        day.send("m-2", -30);
+
+        assertThat(day.broken()).containsExactly("never-consumed");
+    }
+}
