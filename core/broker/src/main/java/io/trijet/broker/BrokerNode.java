@@ -183,7 +183,7 @@ public final class BrokerNode implements AutoCloseable {
         network.start(detector, cluster.level());
         detector.start();
         if (config.electsLeaders()) parts.site().start();
-        forwarder.start();
+        forwarder.start(cluster.level());
         replicas.start();
     }
 

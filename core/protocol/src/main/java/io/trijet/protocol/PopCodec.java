@@ -14,6 +14,9 @@ final class PopCodec {
     /// A Trijet-specific header field: if true, the message keeps its receipt handle.
     private static final String SAME_HANDLE = "trijetSameHandle";
 
+    /// A Trijet-specific header field: if true, the pop's messages are only offered.
+    private static final String OFFER = "trijetOffer";
+
     private PopCodec() {}
 
     static Request.Pop pop(Fields fields) throws InvalidRequestException {
@@ -28,7 +31,8 @@ final class PopCodec {
                 fields.integer("initMode", 0) == FROM_END,
                 Subscription.of(topic, fields.text("expType", ""), fields.text("exp", Subscription.ALL), 0),
                 fields.flag("order", false),
-                fields.text("attemptId", ""));
+                fields.text("attemptId", ""),
+                fields.flag(OFFER, false));
     }
 
     static Request.Notification notification(Fields fields) throws InvalidRequestException {
@@ -72,6 +76,7 @@ final class PopCodec {
                 .add("exp", pop.subscription().expression())
                 .add("order", pop.ordered())
                 .add("attemptId", pop.attemptId());
+        if (pop.isOffer()) fields.add(OFFER, true);
     }
 
     static void encode(Request.Notification wait, Fields.Builder fields) {

@@ -105,6 +105,10 @@ public interface Request {
                     (_, body) -> new AcknowledgeBatch(BatchAck.fromJson(Json.read(body))),
                     (acks, _) -> acknowledge(acks.batch())),
             command(
+                    to("CONFIRM_OFFERS", 4090, BROKER, LEADER),
+                    (in, body) -> new ConfirmOffers(BatchAck.fromJson(Json.read(body)), in.number("invisibleTime")),
+                    (confirm, _) -> acknowledge(confirm.batch())),
+            command(
                     to("CHANGE_MESSAGE_INVISIBLETIME", 200_053, BROKER, LEADER),
                     (in, _) -> PopCodec.changeInvisibleTime(in),
                     both(ChangeInvisibleTime::group, ChangeInvisibleTime::topic, SUB)));
@@ -138,6 +142,7 @@ public interface Request {
                     Notification,
                     Acknowledge,
                     AcknowledgeBatch,
+                    ConfirmOffers,
                     ChangeInvisibleTime,
                     SendBack,
                     ConsumerRequest.SendHeartbeat,
@@ -256,7 +261,8 @@ public interface Request {
     }
 
     /// Pops messages from one queue, or from all queues if `queueId` is negative. With `fromEnd`, a new group
-    /// starts at the end of a queue, unless the queue still has all its messages.
+    /// starts at the end of a queue, unless the queue still has all its messages. With `isOffer`, the invisible
+    /// time applies only once `ConfirmOffers` has followed.
     record Pop(
             String group,
             String topic,
@@ -267,7 +273,8 @@ public interface Request {
             boolean fromEnd,
             Subscription subscription,
             boolean ordered,
-            String attemptId)
+            String attemptId,
+            boolean isOffer)
             implements Encodable {
         public Pop inOrder() {
             return new Pop(
@@ -280,7 +287,8 @@ public interface Request {
                     fromEnd,
                     subscription,
                     true,
-                    attemptId);
+                    attemptId,
+                    isOffer);
         }
 
         /// Returns a copy whose polling time is reduced by `waitedMillis`.
@@ -296,7 +304,8 @@ public interface Request {
                     fromEnd,
                     subscription,
                     ordered,
-                    attemptId);
+                    attemptId,
+                    isOffer);
         }
     }
 
@@ -309,6 +318,10 @@ public interface Request {
             implements Encodable {}
 
     record AcknowledgeBatch(BatchAck batch) implements Encodable {}
+
+    /// Reports that offered messages were sent to their consumer, so that they stay invisible for `invisibleMillis`
+    /// from the time of their pop.
+    record ConfirmOffers(BatchAck batch, long invisibleMillis) implements Encodable {}
 
     /// Changes a popped message's invisible time. With `keepsHandle`, its receipt handle stays valid, as needed by
     /// a consumer that is still processing it. With `isUntried`, no consumer has processed the message, so this

@@ -155,6 +155,9 @@ public final class RequestCode {
     public static final int APPLY_GUARDED_EDITS = 4082;
     public static final int APPLY_EDITS_FOR_OPERATOR = 4083;
 
+    /// A Trijet extension, sent by nodes for their version 5 consumers.
+    public static final int CONFIRM_OFFERS = 4090;
+
     public static final int POP_MESSAGE = 200_050;
     public static final int ACK_MESSAGE = 200_051;
     public static final int CHANGE_MESSAGE_INVISIBLETIME = 200_053;

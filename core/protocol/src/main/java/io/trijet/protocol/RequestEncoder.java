@@ -19,6 +19,7 @@ public final class RequestEncoder {
             case Request.Notification _ -> RequestCode.NOTIFICATION;
             case Request.Acknowledge _ -> RequestCode.ACK_MESSAGE;
             case Request.AcknowledgeBatch _ -> RequestCode.BATCH_ACK_MESSAGE;
+            case Request.ConfirmOffers _ -> RequestCode.CONFIRM_OFFERS;
             case Request.ChangeInvisibleTime _ -> RequestCode.CHANGE_MESSAGE_INVISIBLETIME;
             case Request.SendBack _ -> RequestCode.CONSUMER_SEND_MSG_BACK;
             case ConsumerRequest.SendHeartbeat _ -> RequestCode.HEART_BEAT;
@@ -53,6 +54,10 @@ public final class RequestEncoder {
             case Request.Notification wait -> PopCodec.encode(wait, fields);
             case Request.Acknowledge ack -> PopCodec.encode(ack, fields);
             case Request.AcknowledgeBatch(var batch) -> body = batch.encode();
+            case Request.ConfirmOffers(var batch, var invisibleMillis) -> {
+                fields.add("invisibleTime", invisibleMillis);
+                body = batch.encode();
+            }
             case Request.ChangeInvisibleTime change -> PopCodec.encode(change, fields);
             case Request.SendBack back -> encode(back, fields);
             case ConsumerRequest.SendHeartbeat(var heartbeat) -> body = heartbeat.encode();

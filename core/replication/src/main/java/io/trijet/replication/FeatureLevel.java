@@ -67,6 +67,9 @@ public final class FeatureLevel {
     /// renewed.
     public static final int LOCK_AGES = 6;
 
+    /// The level that adds offers of popped messages, and the cancellation of forwarded pops.
+    public static final int OFFERS = 6;
+
     public static final int NEWEST = LOCK_AGES;
 
     private static final String FILE = "LEVEL";

@@ -127,7 +127,7 @@ public final class MessagingService implements CallService {
         sends = new SendQueues(lane, node.environment());
         cancelled = new CancelledCalls(memory);
         recalling = new Recalling(broker);
-        receiving = new Receiving(lane, broker, sessions, renewals, catalog, memory);
+        receiving = new Receiving(lane, broker, sessions, renewals, catalog, level, memory);
         consuming = new Consuming(broker, renewals, limits);
         unordered = new UnorderedGroups(catalog, node.clients().memberships());
         health = new GrpcHealth(isReady);

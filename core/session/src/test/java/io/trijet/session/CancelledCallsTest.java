@@ -13,6 +13,7 @@ import io.trijet.grpc.wire.ChangeInvisibleDurationRequest;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.ReceiveMessageRequest;
 import io.trijet.grpc.wire.SendMessageRequest;
+import io.trijet.replication.FeatureLevel;
 import io.trijet.session.call.FilterSizes;
 import io.trijet.session.call.Times;
 import java.io.IOException;
@@ -44,7 +45,7 @@ final class CancelledCallsTest {
         }
     }
 
-    private final SimulatedGrpcCluster cluster = new SimulatedGrpcCluster();
+    private SimulatedGrpcCluster cluster = new SimulatedGrpcCluster();
 
     CancelledCallsTest() throws IOException {
         cluster.createTopic("other", 1, "");
@@ -158,7 +159,24 @@ final class CancelledCallsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void a_receive_counts_for_as_long_as_the_broker_has_its_pop(int node) {
+    void a_cancelled_receive_is_freed_with_its_pop(int node) {
+        var call = new TestClient(cluster, node, "client")
+                .withStream()
+                .begin(receiveWithManyTags(), Duration.ofSeconds(30));
+        cluster.pass(Duration.ofMillis(500));
+
+        call.cancel();
+        cluster.pass(MOMENT);
+
+        for (int each = 0; each < 3; each++)
+            assertThat(memory(each).usedBytes(MemoryShare.POLLS)).isZero();
+    }
+
+    /// Until an upgrade is finished, a forwarded pop cannot be cancelled.
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void a_receive_counts_for_as_long_as_the_broker_has_its_pop(int node) throws IOException {
+        cluster = SimulatedGrpcCluster.atLevel(FeatureLevel.OFFERS - 1);
         var request = receiveWithManyTags();
         var call = new TestClient(cluster, node, "client").withStream().begin(request, Duration.ofSeconds(30));
         cluster.pass(Duration.ofMillis(500));

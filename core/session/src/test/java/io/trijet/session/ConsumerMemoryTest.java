@@ -230,6 +230,7 @@ final class ConsumerMemoryTest {
                 .hasSize(24)
                 .allMatch(each -> each.getBody().size() == 300_000
                         && each.getSystemProperties().getDeliveryAttempt() == 1);
+        cluster.pass(Duration.ofSeconds(1));
         assertThat(memory.usedBytes(MemoryShare.REQUESTS)).isEqualTo(producers.heldBytes());
     }
 

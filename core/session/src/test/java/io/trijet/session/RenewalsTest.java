@@ -174,7 +174,7 @@ final class RenewalsTest {
         var receives = workerAt(1);
         receiveOne(receives);
         receives.disconnect();
-        assertRedelivered(stream::heartbeat, 10, 25, 1);
+        assertRedelivered(stream::heartbeat, 2, 5, 1);
     }
 
     @Test

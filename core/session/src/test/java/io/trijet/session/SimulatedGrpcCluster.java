@@ -97,6 +97,14 @@ final class SimulatedGrpcCluster {
         }
     }
 
+    /// Like the default cluster, but with an upgrade from this feature level unfinished.
+    static SimulatedGrpcCluster atLevel(int level) throws IOException {
+        var cluster = new SimulatedGrpcCluster(List.of(BROKER), level, UnaryOperator.identity());
+        cluster.pass(Duration.ofSeconds(5));
+        cluster.createTopic(TOPIC, 1, "");
+        return cluster;
+    }
+
     private NodeConfig config(List<NodeConfig.Member> members, int node) {
         var self = members.get(node).node();
         return new NodeConfig("trijet", "cluster-1", self, members, brokerNames, ReplicationMode.RAFT, settings);

@@ -78,7 +78,8 @@ final class ClientRequests {
 
     static SimulatedClient.RequestSpec pop(String group, QueueId queue, long invisibleMillis, long pollMillis) {
         var all = Subscription.ofTags(queue.topic(), Subscription.ALL, 0);
-        var pop = new Request.Pop(group, queue.topic(), -1, 32, invisibleMillis, pollMillis, false, all, false, "");
+        var pop = new Request.Pop(
+                group, queue.topic(), -1, 32, invisibleMillis, pollMillis, false, all, false, "", false);
         return with(of(pop), "bname", queue.broker());
     }
 

@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 public record RetryWaits(Supplier<? extends Catalog> catalog, Timers timers) {
     boolean isInProgress(String group, Delivery delivery) {
         if (delivery.attempt() == 0 || delivery.dueMillis() <= timers.clock().wallMillis()) return false;
+        if (delivery.isOffer()) return true;
         var config = Objects.requireNonNullElse(catalog.get().group(group), GroupConfig.named(group));
         var delays = DelayRules.retryMillis(config, timers.limits());
         long delayMillis = delays.get(Math.min(delivery.attempt(), delays.size()) - 1);

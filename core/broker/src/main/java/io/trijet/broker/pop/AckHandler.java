@@ -71,8 +71,12 @@ public final class AckHandler implements Feature {
     private void acknowledge(Request.Acknowledge ack, Exchange exchange) {
         var message = new GroupOffset(ack.group(), new QueueKey(ack.topic(), ack.queueId()), ack.queueOffset());
         var fault = fault(message, ack.handle().map(ReceiptHandle::poppedMillis));
-        if (fault != null) reject(exchange, fault);
-        else gather(List.of(message), new Waiting(exchange, Response.ok()));
+        if (fault != null) {
+            reject(exchange, fault);
+            return;
+        }
+        pops.handovers().acknowledging(message, ack.handle().orElseThrow().invisibleMillis());
+        gather(List.of(message), new Waiting(exchange, Response.ok()));
     }
 
     /// Rejects a request. Before reporting an invalid receipt handle, this node commits a record to prove that it
@@ -211,7 +215,9 @@ public final class AckHandler implements Feature {
         long invisible = Math.max(1, change.invisibleMillis());
         long due = next + invisible;
         int attempt = change.isUntried() ? Math.max(0, before.attempt() - 1) : before.attempt();
-        var after = new Delivery(message.queueOffset(), 1, attempt, popped, due, before.attemptId());
+        // A repeated receive would take an untried message before it is due, and miscount its attempt.
+        var attemptId = change.isUntried() && change.invisibleMillis() == 0 ? "" : before.attemptId();
+        var after = new Delivery(message.queueOffset(), 1, attempt, popped, due, attemptId);
         boolean isProposed = parts.machine()
                 .propose(
                         new StateChange.InvisibleUntil(

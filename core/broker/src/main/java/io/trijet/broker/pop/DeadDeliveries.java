@@ -95,7 +95,7 @@ final class DeadDeliveries {
     /// Returns true if the delivery was the last attempt. A message gets one attempt plus the group's
     /// `retryMaxTimes` retries.
     boolean isLast(String group, Delivery delivery) {
-        return delivery.attempt() > Math.max(0, groups.config(group).maxRetries());
+        return delivery.usedAttempts() > Math.max(0, groups.config(group).maxRetries());
     }
 
     void deadLetter(String group, QueueKey queue, Delivery delivery) {
@@ -236,7 +236,8 @@ final class DeadDeliveries {
         long pauseMillis = PAUSE_MILLIS_PER_MESSAGE * parts.machine().state().invisibleCount();
         long dueMillis =
                 parts.timers().clock().wallMillis() + Math.clamp(pauseMillis, MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS);
-        var later = new Delivery(due.firstOffset(), due.pending(), due.attempt(), due.poppedMillis(), dueMillis, "");
+        var later =
+                new Delivery(due.firstOffset(), due.pending(), due.usedAttempts(), due.poppedMillis(), dueMillis, "");
         var change =
                 new StateChange.InvisibleUntil(List.of(new GroupDelivery(message.group(), message.queue(), later)));
         parts.machine().propose(change, AppendListener.NOBODY);

@@ -61,7 +61,7 @@ final class PopBatch {
 
     /// Returns the time at which the messages become visible again.
     long dueMillis() {
-        return poppedMillis + pop.invisibleMillis();
+        return poppedMillis + (pop.isOffer() ? Delivery.OFFER_MILLIS : pop.invisibleMillis());
     }
 
     void add(PoppedMessage message) {
@@ -83,7 +83,7 @@ final class PopBatch {
 
     /// Returns the state change that records this batch as popped. Messages with nearby offsets share one
     /// `Delivery` entry where possible.
-    StateChange change() {
+    StateChange.Popped change() {
         var deliveries = new ArrayList<GroupDelivery>();
         var alike = messages.stream()
                 .sorted(Comparator.comparingInt(PoppedMessage::attempt).thenComparing(BY_PLACE))
@@ -111,7 +111,8 @@ final class PopBatch {
                 first.attempt(),
                 poppedMillis,
                 dueMillis(),
-                pop.ordered() ? pop.attemptId() : "");
+                pop.ordered() ? pop.attemptId() : "",
+                pop.isOffer());
     }
 
     /// Builds the response, with the messages grouped by queue. In a pop by priority, the queues stay in the order

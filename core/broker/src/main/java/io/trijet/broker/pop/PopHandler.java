@@ -51,6 +51,7 @@ public final class PopHandler implements Feature {
     private final PopSource source;
     private final WaitingPops waiting;
     private final PopMemory memory;
+    private final Handovers handovers;
     private final int maxStarts;
     private boolean isDraining;
 
@@ -66,12 +67,14 @@ public final class PopHandler implements Feature {
         waiting = new WaitingPops(context, parts, new Resumption());
         source = new PopSource(context, parts, offsets, dead, waiting);
         memory = new PopMemory(context, this::serveDeferred);
+        handovers = new Handovers(context, parts);
     }
 
     @Override
     public void install(RequestHandlers handlers) {
         handlers.on(Request.Pop.class, (pop, exchange) -> pop(pop, exchange, false));
         handlers.on(Request.Notification.class, (wait, exchange) -> pop(popOf(wait), exchange, true));
+        handlers.on(Request.ConfirmOffers.class, handovers::confirm);
         parts.arrivals().listen((queue, _, _) -> waiting.arrived(queue));
         parts.arrivals().onFetched(waiting::arrived);
     }
@@ -110,12 +113,14 @@ public final class PopHandler implements Feature {
                 true,
                 all,
                 wait.ordered(),
-                wait.attemptId());
+                wait.attemptId(),
+                false);
     }
 
     private void pop(Request.Pop request, Exchange exchange, boolean onlyReports) {
         var tooEarly = parts.level().rejection(FeatureLevel.POP, "POP consumers");
         if (exchange.rejectIfPresent(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly)) return;
+        if (request.isOffer() && handovers.rejectsOffer(exchange)) return;
         exchange.keepOnly(exchange.request().content(), exchange.request().fields());
         var topic = parts.topics().find(request.topic());
         var group = groups.find(request.group());
@@ -213,12 +218,18 @@ public final class PopHandler implements Feature {
         parts.traffic().statistics().redelivered(request.group(), batch.redeliveredCount());
         context.meter().add(BrokerMetric.MESSAGES_OUT, batch.count());
         context.meter().add(BrokerMetric.MESSAGE_BYTES_OUT, batch.bytes());
-        var answer = whenStored(pop, () -> pop.exchange().answer(batch.result(source.left(request))));
+        var change = batch.change();
+        var takeBack = handovers.begin(pop.exchange(), change.deliveries());
+        var answer = whenStored(pop, () -> {
+            if (handovers.keep(change.deliveries())) pop.exchange().answer(batch.result(source.left(request)));
+            else respondEmpty(pop);
+        });
         AppendListener waiter = outcome -> {
             memory.release(batch.bytes());
+            if (outcome == AppendOutcome.UNKNOWN) takeBack.run();
             answer.reported(outcome);
         };
-        if (propose(pop, batch.change(), waiter)) memory.hold(batch.bytes());
+        if (propose(pop, change, waiter)) memory.hold(batch.bytes());
         waiting.visibleAt(pop.key(), batch.dueMillis());
     }
 
@@ -395,6 +406,10 @@ public final class PopHandler implements Feature {
     /// Schedules a wake-up of the waiting pops for `dueMillis`, when popped messages become visible again.
     void visibleAt(PendingPop.Key key, long dueMillis) {
         waiting.visibleAt(key, dueMillis);
+    }
+
+    Handovers handovers() {
+        return handovers;
     }
 
     /// Called when a pull consumer reaches the end of the queue. Its group may have switched from POP to pull, so

@@ -49,7 +49,7 @@ final class PopRules {
         var queueId = pop.queueId() < 0 ? OptionalInt.empty() : OptionalInt.of(pop.queueId());
         var rejected = PullAdmission.rejection(pop.group(), group, pop.topic(), topic, queueId);
         if (rejected != null) return rejected;
-        if (pop.invisibleMillis() < 1 || pop.invisibleMillis() > MAX_INVISIBLE_MILLIS)
+        if (!isInvisibleTime(pop.invisibleMillis()))
             return new Rejected(ResponseCode.INVALID_PARAMETER, invisibleTimeFault(pop.invisibleMillis()));
         if (pop.attemptId().length() > MAX_ATTEMPT_ID_CHARACTERS)
             return new Rejected(
@@ -57,6 +57,10 @@ final class PopRules {
                     "the attempt id has " + pop.attemptId().length() + " characters; the maximum is "
                             + MAX_ATTEMPT_ID_CHARACTERS);
         return null;
+    }
+
+    static boolean isInvisibleTime(long millis) {
+        return millis >= 1 && millis <= MAX_INVISIBLE_MILLIS;
     }
 
     static String invisibleTimeFault(long millis) {

@@ -116,9 +116,12 @@ final class Redeliveries {
         }
         var stored = RetryQueues.stored(group, queue);
         long from = skipDeleted(group, queue, delivery, parts.queues().minOffset(stored));
-        int attempt = Math.max(1, delivery.attempt() + (isOver ? 1 : 0));
+        int attempt = isOver ? delivery.usedAttempts() + 1 : Math.max(1, delivery.attempt());
         var visitor = new Pending(step, queue, delivery, attempt, new ArrayList<>());
+        int before = step.batch().count();
         long end = reader.read(stored, from, delivery.end(), step, visitor);
+        if (delivery.isOffer())
+            context.meter().add(BrokerMetric.POP_RELEASED, step.batch().count() - before);
         skip(visitor.skipped);
         return end >= delivery.end();
     }

@@ -65,6 +65,9 @@ final class PendingRequestsTest {
         public void giveBack() {}
 
         @Override
+        public void onUndelivered(Lane lane, Runnable task) {}
+
+        @Override
         public void onClosed(Lane lane, Runnable whenClosed) {
             lane.post(whenClosed);
         }

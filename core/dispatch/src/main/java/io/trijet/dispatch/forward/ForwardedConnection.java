@@ -24,6 +24,7 @@ public final class ForwardedConnection implements RemoteClientConnection {
     private final NodeId via;
     private final ForwardedMessage.Request request;
     private final CloseListeners closings = new CloseListeners();
+    private final CloseListeners undelivered = new CloseListeners();
     private final AtomicBoolean ended = new AtomicBoolean();
 
     /// Creates the connection for a request that node `via` has forwarded. The request's frame is not retained.
@@ -52,6 +53,7 @@ public final class ForwardedConnection implements RemoteClientConnection {
     public void push(MemorySegment bytes) {
         if (bytes.byteSize() > MAX_ANSWER_BYTES) close("the response is too large to be forwarded");
         else if (end()) network.send(via, NodeConfig.FORWARD_CHANNEL, answer().head(), bytes);
+        else undelivered.end();
     }
 
     @Override
@@ -71,6 +73,17 @@ public final class ForwardedConnection implements RemoteClientConnection {
     @Override
     public void onClosed(Lane lane, Runnable whenClosed) {
         closings.add(lane, whenClosed);
+    }
+
+    @Override
+    public void onUndelivered(Lane lane, Runnable task) {
+        undelivered.add(lane, task);
+    }
+
+    /// Ends the request, because the forwarding node will not relay its response.
+    void cancel() {
+        end();
+        undelivered.end();
     }
 
     /// Marks the request as ended. Returns true only for the first call.

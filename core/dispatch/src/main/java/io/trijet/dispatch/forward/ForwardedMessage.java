@@ -13,7 +13,7 @@ import java.util.Optional;
 ///
 /// ```
 ///  0      1       9
-///  ├ kind ┼ boot 8 ┼ id 8 ┤                                                   closed, given back
+///  ├ kind ┼ boot 8 ┼ id 8 ┤                                                   closed, given back, cancelled
 ///  ├ kind ┼ boot 8 ┼ id 8 ┼ frame … ┤                                         answer
 ///  ├ kind ┼ boot 8 ┼ id 8 ┼ shard 1 ┼ budget ms 4 ┼ port 4 ┼ host 2, … ┼ frame … ┤  request
 /// ```
@@ -50,6 +50,9 @@ sealed interface ForwardedMessage {
     /// The request was not and will not be executed, so it may be sent to the current leader.
     record GivenBack(long boot, long id) implements ForwardedMessage {}
 
+    /// The forwarding node will not relay a response to this pop. Sent to the leader, from feature level 6 on.
+    record Cancelled(long boot, long id) implements ForwardedMessage {}
+
     /// Encodes the header, which is everything except the frame.
     default MemorySegment head() {
         return switch (this) {
@@ -57,6 +60,7 @@ sealed interface ForwardedMessage {
             case Answer _ -> written(begin(2, 0));
             case Closed _ -> written(begin(3, 0));
             case GivenBack _ -> written(begin(4, 0));
+            case Cancelled _ -> written(begin(5, 0));
         };
     }
 
@@ -91,6 +95,7 @@ sealed interface ForwardedMessage {
             case 2 -> Optional.of(new Answer(boot, id, message.asSlice(HEAD_BYTES)));
             case 3 -> Optional.of(new Closed(boot, id));
             case 4 -> Optional.of(new GivenBack(boot, id));
+            case 5 -> Optional.of(new Cancelled(boot, id));
             default -> Optional.empty();
         };
     }

@@ -11,6 +11,7 @@ import io.trijet.environment.Meter;
 import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.FrameCodec;
+import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.request.ArrivedRequest;
 import io.trijet.shard.request.PendingRequestLimit;
 import io.trijet.shard.request.RequestFrames;
@@ -64,6 +65,7 @@ public final class Forwarder {
     private final Set<NodeId> connected = new HashSet<>();
     private final ServedRequests served;
     private final OneWayRequests oneWay;
+    private final PopCancellations cancellations;
     private final boolean electsLeaders;
     private volatile List<ShardEndpoint> shards = List.of();
     private long nextId;
@@ -85,6 +87,7 @@ public final class Forwarder {
         electsLeaders = config.electsLeaders();
         budgetNanos = limits.get(Limit.REQUEST_BUDGET);
         boot = environment.randomness().nextLong();
+        cancellations = new PopCancellations(network, lane, boot);
     }
 
     /// Sets the shards, ordered by number. Called before `start`, and whenever a shard is added.
@@ -97,7 +100,8 @@ public final class Forwarder {
     }
 
     /// Starts receiving forwarded requests and responses from other nodes.
-    public void start() {
+    public void start(FeatureLevel level) {
+        cancellations.start(level);
         network.onReceive(CHANNEL, lane, new Incoming());
     }
 
@@ -158,6 +162,7 @@ public final class Forwarder {
 
     private void await(long id, Outgoing outgoing, long deadlineNanos) {
         waiting.put(id, new Waiting(outgoing, deadlineNanos, giveUpAt(deadlineNanos, id)));
+        cancellations.watch(id, outgoing.request, this::clientGone);
         meter.set(BrokerMetric.FORWARDED_WAITING, waiting.size());
     }
 
@@ -213,6 +218,7 @@ public final class Forwarder {
         if (one == null) return null;
         one.timer.cancel();
         release(one.outgoing);
+        cancellations.forget(id, one.outgoing.request);
         meter.set(BrokerMetric.FORWARDED_WAITING, waiting.size());
         return one.outgoing;
     }
@@ -220,7 +226,19 @@ public final class Forwarder {
     private void giveUp(long id) {
         var one = take(id);
         if (one == null) return;
+        cancel(id, one);
         unknown(one, "the leader on " + one.leader + " did not respond in time: the outcome is unknown");
+    }
+
+    private void clientGone(long id) {
+        var one = take(id);
+        if (one == null) return;
+        cancel(id, one);
+        one.request.drop();
+    }
+
+    private void cancel(long id, Outgoing one) {
+        cancellations.cancel(id, one.request, one.leader, connected.contains(one.leader));
     }
 
     /// Handles a request whose outcome is unknown: retries it at the next leader if that is safe and time remains,
@@ -272,12 +290,14 @@ public final class Forwarder {
                 case ForwardedMessage.Answer answer -> answered(from, answer);
                 case ForwardedMessage.Closed closed -> closed(from, closed);
                 case ForwardedMessage.GivenBack back -> givenBack(from, back);
+                case ForwardedMessage.Cancelled cancelled -> served.cancel(from, cancelled);
             }
         }
 
         @Override
         public void connected(NodeId member) {
             connected.add(member);
+            cancellations.connected(member);
             for (var shard : shards) shard.reached(member);
         }
 

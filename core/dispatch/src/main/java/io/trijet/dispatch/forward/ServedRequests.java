@@ -8,13 +8,17 @@ import io.trijet.environment.Lane;
 import io.trijet.environment.Meter;
 import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
+import io.trijet.environment.Tunable;
 import io.trijet.protocol.FrameCodec;
 import io.trijet.protocol.MalformedFrameException;
+import io.trijet.protocol.RequestCode;
 import io.trijet.shard.request.RequestFrames;
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /// The requests that other nodes forward to this one. Each is served once, however often it arrives.
@@ -23,8 +27,15 @@ import org.jspecify.annotations.Nullable;
 final class ServedRequests {
     private static final long SWEEP_NANOS = 500_000_000L;
 
+    /// How long a pop can be cancelled after its deadline, which allows for the switch to a relay.
+    private static final long CANCELLABLE_NANOS = 10_000_000_000L;
+    /// The number of one member's latest pops that can be cancelled.
+    private static final Tunable MAX_CANCELLABLE = new Tunable("ServedRequests.MAX_CANCELLABLE", 2048, 64);
+
     /// A request in progress. The forwarding node waits for its response until `endNanos`.
     private record Served(ForwardedConnection connection, long endNanos) {}
+
+    private record RequestId(long boot, long id) {}
 
     private final Network network;
     private final Clock clock;
@@ -33,6 +44,10 @@ final class ServedRequests {
     private final RequestFrames frames;
     private final Map<NodeId, SeenRequests> seen = new HashMap<>();
     private final ArrayDeque<Served> served = new ArrayDeque<>();
+    /// Each member's latest pops, oldest first, including those that have their response.
+    private final Map<NodeId, SequencedMap<RequestId, Served>> pops = new HashMap<>();
+
+    private final int maxCancellable;
     private Lane.@Nullable Timer sweep;
 
     ServedRequests(Environment environment, Lane lane) {
@@ -41,6 +56,7 @@ final class ServedRequests {
         clock = environment.clock();
         meter = environment.meter();
         frames = new RequestFrames(environment);
+        maxCancellable = environment.tuning().get(MAX_CANCELLABLE);
     }
 
     /// Passes a forwarded request to its shard, unless it is a duplicate. `shards` holds this node's shards,
@@ -60,7 +76,7 @@ final class ServedRequests {
             // Nothing else would end a one-way request before its timeout, and no limit counts it. Ending it does not
             // cancel it, even if it is parked.
             if (frame.isOneWay()) connection.end();
-            else remember(new Served(connection, clock.nanos() + 1_000_000L * request.budgetMillis()));
+            else remember(connection, request, frame.code() == RequestCode.POP_MESSAGE);
             frames.read(frame, connection).ifPresent(shards.get(request.shard())::handle);
         } catch (MalformedFrameException _) {
             meter.add(BrokerMetric.REQUESTS_MALFORMED, 1);
@@ -68,9 +84,21 @@ final class ServedRequests {
         }
     }
 
-    private void remember(Served one) {
+    private void remember(ForwardedConnection connection, ForwardedMessage.Request request, boolean isPop) {
+        var one = new Served(connection, clock.nanos() + 1_000_000L * request.budgetMillis());
         served.add(one);
         if (sweep == null) sweep = lane.at(clock.nanos() + SWEEP_NANOS, this::sweep);
+        if (!isPop) return;
+        var latest = pops.computeIfAbsent(connection.via(), _ -> new LinkedHashMap<>());
+        latest.put(new RequestId(request.boot(), request.id()), one);
+        if (latest.size() > maxCancellable) latest.pollFirstEntry();
+    }
+
+    /// Ends a pop's wait, or has the messages of its response taken back.
+    void cancel(NodeId from, ForwardedMessage.Cancelled cancelled) {
+        var latest = pops.get(from);
+        var one = latest == null ? null : latest.remove(new RequestId(cancelled.boot(), cancelled.id()));
+        if (one != null) one.connection.cancel();
     }
 
     /// Drops completed requests, and expired ones that the forwarding node no longer waits for.
@@ -81,7 +109,9 @@ final class ServedRequests {
             if (isOver) one.connection.end();
             return isOver || one.connection.isEnded();
         });
-        sweep = served.isEmpty() ? null : lane.at(now + SWEEP_NANOS, this::sweep);
+        for (var latest : pops.values()) latest.values().removeIf(one -> now - one.endNanos >= CANCELLABLE_NANOS);
+        pops.values().removeIf(Map::isEmpty);
+        sweep = served.isEmpty() && pops.isEmpty() ? null : lane.at(now + SWEEP_NANOS, this::sweep);
     }
 
     /// Ends the requests of a disconnected member. It is notified, because it still waits if only this node's relay

@@ -44,6 +44,8 @@ class ForwardedMessageTest {
                 .contains(new ForwardedMessage.Closed(1, 2));
         assertThat(ForwardedMessage.decode(new ForwardedMessage.GivenBack(1, 2).head()))
                 .contains(new ForwardedMessage.GivenBack(1, 2));
+        assertThat(ForwardedMessage.decode(new ForwardedMessage.Cancelled(1, 2).head()))
+                .contains(new ForwardedMessage.Cancelled(1, 2));
     }
 
     @Test

@@ -12,6 +12,7 @@ public final class GrpcClientConnection {
     private final SendBacklog backlog;
     private final Runnable closeTransport;
     private final CloseListeners closings = new CloseListeners();
+    private volatile boolean isSentAway;
 
     /// Creates a connection without a transport.
     public GrpcClientConnection(Address remote, boolean isTls) {
@@ -41,6 +42,17 @@ public final class GrpcClientConnection {
 
     public boolean isClosed() {
         return closings.hasEnded();
+    }
+
+    /// Returns whether the connection has closed in a way that may have lost responses.
+    public boolean isBroken() {
+        return isClosed() && !isSentAway;
+    }
+
+    /// Called by the transport when it asks the client to use another connection (GOAWAY). The client then finishes its
+    /// calls on this one.
+    public void markSentAway() {
+        isSentAway = true;
     }
 
     /// Makes the transport close the connection, which fails the calls in flight.

@@ -83,6 +83,8 @@ public record Consuming(BrokerRequests broker, Renewals renewals, Limits limits)
                                 .toList()));
         broker.send(call, brokerName, request, result -> {
             for (int i = 0; i < entries.size(); i++) {
+                if (result.code() == ResponseCode.SUCCESS)
+                    renewals.confirmations().onAcknowledged(entries.get(i).message);
                 boolean isSpent = result instanceof Result.Acknowledged(var spent) && spent.get(i);
                 entries.get(i)
                         .result

@@ -44,7 +44,7 @@ record Deliverer(SessionLane lane, Renewals renewals, DecompressionQueue decompr
     }
 
     private void finish(ReceiveResponse response) {
-        if (!response.isWanted()) release(response, NOTHING);
+        if (!response.isWanted()) release(response);
         else if (!response.isComplete())
             rejectAsBusy(response, "too many responses are waiting to be decompressed; try again");
         else
@@ -57,17 +57,19 @@ record Deliverer(SessionLane lane, Renewals renewals, DecompressionQueue decompr
         var call = receive.call();
         var held = response.unacked();
         if (receive.request().getAutoRenew()) renewals.hold(receive, held);
+        if (receive.isOffer()) renewals.confirmations().onSent(receive, held);
         call.whenCutOff(() -> renewals.release(call.caller(), held));
         answer(receive, Statuses.OK, response.messages());
     }
 
     private void rejectAsBusy(ReceiveResponse response, String why) {
-        release(response, Statuses.of(Code.TOO_MANY_REQUESTS, why));
+        renewals.postpone(response.receive().call().caller(), response.unacked());
+        answer(response.receive(), Statuses.of(Code.TOO_MANY_REQUESTS, why), List.of());
     }
 
-    private void release(ReceiveResponse response, Status status) {
+    private void release(ReceiveResponse response) {
         renewals.release(response.receive().call().caller(), response.unacked());
-        answer(response.receive(), status, List.of());
+        answerNothing(response.receive());
     }
 
     private void answer(Receive receive, Status status, List<Message> messages) {

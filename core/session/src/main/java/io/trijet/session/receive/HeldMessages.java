@@ -67,7 +67,10 @@ final class HeldMessages {
         messages.put(message, new Times(nowNanos, nowNanos + FIRST_RENEWAL_NANOS, receiveCount));
     }
 
+    /// Stops tracking a message that the consumer has finished, which shows that its whole response has arrived.
     void remove(UnackedMessage message) {
+        if (messages.containsKey(message) && isUnconfirmed(message))
+            latestReceives.put(sourceOf(message), ++receiveCount);
         messages.remove(message);
     }
 

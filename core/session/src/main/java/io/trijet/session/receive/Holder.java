@@ -16,6 +16,10 @@ final class Holder {
     /// live consumer loses its registration if the node that received its heartbeats dies.
     private static final long OPEN_GRACE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
+    /// How long it takes until the cluster's table of clients shows whether a consumer whose connection has broken has
+    /// connected again. Clients retry after a second.
+    static final long RECONNECT_NANOS = TimeUnit.SECONDS.toNanos(3);
+
     private static final int FIXED_BYTES = 800;
 
     private final String group;
@@ -36,9 +40,9 @@ final class Holder {
         return caller.connection().equals(other.connection()) && group.equals(otherGroup);
     }
 
-    /// Returns whether this holder's connection has closed and the same consumer is calling on another connection.
+    /// Returns whether this holder's connection has broken and the same consumer is calling on another connection.
     boolean isReplacedBy(Caller other, String otherGroup) {
-        return caller.connection().isClosed() && group.equals(otherGroup) && !isOf(other, otherGroup);
+        return caller.connection().isBroken() && group.equals(otherGroup) && !isOf(other, otherGroup);
     }
 
     String group() {
@@ -82,9 +86,9 @@ final class Holder {
         return nowNanos - seenNanos >= (isClosed ? CLOSED_GRACE_NANOS : OPEN_GRACE_NANOS);
     }
 
-    /// Returns whether the connection has been closed for the whole grace period, so that any current registration
-    /// of the consumer must come from another connection.
-    boolean isLongClosed(long nowNanos) {
-        return nowNanos - openNanos >= CLOSED_GRACE_NANOS;
+    /// Returns whether the connection broke so long ago that any current registration of the consumer must come from
+    /// another connection.
+    boolean isLongBroken(long nowNanos) {
+        return caller.connection().isBroken() && nowNanos - openNanos >= RECONNECT_NANOS;
     }
 }

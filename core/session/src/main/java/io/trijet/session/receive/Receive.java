@@ -11,7 +11,8 @@ import io.trijet.session.call.ListSizes;
 import java.util.concurrent.TimeUnit;
 
 /// One receive call: how long it waits for messages, and how long they are then invisible to other consumers.
-record Receive(ReceiveMessageRequest request, Call call, long invisibleMillis, long endNanos) {
+/// With `isOffer`, that time applies only once this node has confirmed that it sent them.
+record Receive(ReceiveMessageRequest request, Call call, long invisibleMillis, long endNanos, boolean isOffer) {
     private static final int ALL_QUEUES = -1;
     /// The estimated fixed heap size of a waiting receive call, including its gRPC stream, parsed request and
     /// callbacks.
@@ -64,7 +65,8 @@ record Receive(ReceiveMessageRequest request, Call call, long invisibleMillis, l
                 true,
                 wanted,
                 false,
-                attemptId());
+                attemptId(),
+                isOffer);
     }
 
     /// Builds a long-polling request that reports whether messages are available to pop.

@@ -7,6 +7,7 @@ import io.trijet.environment.MemoryShare;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.ReceiveMessageRequest;
 import io.trijet.protocol.Result;
+import io.trijet.replication.FeatureLevel;
 import io.trijet.session.call.BrokerRequests;
 import io.trijet.session.call.Call;
 import io.trijet.session.call.SessionLane;
@@ -24,8 +25,8 @@ import java.util.function.Supplier;
 /// A push consumer polls every shard itself, in parallel, and waits on each. A simple consumer polls one after another,
 /// so it is given the topic's messages from any shard.
 public final class Receiving {
-    /// The initial invisible time of a message sent to a push consumer. If the node dies before it sends the
-    /// response, the message is redelivered after this time.
+    /// The initial invisible time of a message sent to a push consumer. If the node dies before the first renewal,
+    /// an unacknowledged message is redelivered after this time.
     static final long INITIAL_INVISIBLE_MILLIS = 20_000;
 
     private static final long MIN_INVISIBLE_MILLIS = 10_000;
@@ -48,6 +49,7 @@ public final class Receiving {
     private final Sessions sessions;
     private final Renewals renewals;
     private final Supplier<Catalog> catalog;
+    private final FeatureLevel level;
     private final Deliverer deliverer;
     private final MemoryAccount memory;
     private final Map<WatchKey, TopicWatch> watches = new HashMap<>();
@@ -58,7 +60,9 @@ public final class Receiving {
             Sessions sessions,
             Renewals renewals,
             Supplier<Catalog> catalog,
+            FeatureLevel level,
             MemoryBudget budget) {
+        this.level = level;
         this.lane = lane;
         this.broker = broker;
         this.sessions = sessions;
@@ -76,7 +80,11 @@ public final class Receiving {
             call.reject(Code.ILLEGAL_INVISIBLE_TIME, "the invisibleTime is too small. min is " + MIN_INVISIBLE_MILLIS);
         else if (invisible > MAX_INVISIBLE_MILLIS)
             call.reject(Code.ILLEGAL_INVISIBLE_TIME, "the invisibleTime is too large. max is " + MAX_INVISIBLE_MILLIS);
-        else receive(new Receive(request, call, invisible, lane.nanos() + pollNanos(request, call)));
+        else receive(new Receive(request, call, invisible, lane.nanos() + pollNanos(request, call), mayOffer()));
+    }
+
+    private boolean mayOffer() {
+        return level.current() >= FeatureLevel.OFFERS;
     }
 
     /// Returns the initial invisible time for the group's push consumers. It is longer for an ordered group, whose

@@ -29,7 +29,7 @@ import java.util.concurrent.TimeUnit;
 public final class Renewals {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    /// The delay before a message that is taken back from a consumer becomes visible to other consumers.
+    /// The delay before a message becomes visible again if its consumer has left, or this node was too busy to send it.
     private static final long RELEASED_MILLIS = 1000;
     /// The memory guaranteed for tracking unacknowledged messages, even if the shared memory budget is exhausted.
     private static final long ASSURED_BYTES = 4 << 20;
@@ -43,6 +43,7 @@ public final class Renewals {
     private final Meter meter;
     private final Map<ClientKey, List<Holder>> holders = new LinkedHashMap<>();
     private final Map<String, InvisibleTimeChanges> changes = new HashMap<>();
+    private final Confirmations confirmations;
     private final MemoryBudget budget;
     /// The memory used to track unacknowledged messages. Updated immediately for new and acknowledged messages, and
     /// recomputed every second.
@@ -56,6 +57,11 @@ public final class Renewals {
         this.lane = lane;
         this.broker = broker;
         this.memberships = memberships;
+        confirmations = new Confirmations(lane, this::changesOf, this::isMember, budget.open(MemoryShare.REQUESTS));
+    }
+
+    Confirmations confirmations() {
+        return confirmations;
     }
 
     // ---- consumer events
@@ -106,13 +112,22 @@ public final class Renewals {
         memory.release(before - roughBytes(all));
     }
 
-    /// Releases messages that did not reach the consumer: they soon become visible again, and the delivery attempt
-    /// does not count. If the release fails, they are redelivered when their invisible time expires.
+    /// Releases messages that did not reach the consumer: they become visible again, and the delivery attempt
+    /// does not count. If the release fails, they are redelivered when their offer or invisible time expires.
     void release(Caller caller, List<UnackedMessage> messages) {
+        release(caller, messages, 0);
+    }
+
+    /// Releases messages that this node was too busy to send, after a pause.
+    void postpone(Caller caller, List<UnackedMessage> messages) {
+        release(caller, messages, RELEASED_MILLIS);
+    }
+
+    private void release(Caller caller, List<UnackedMessage> messages, long delayMillis) {
         for (var message : messages) {
             forget(caller, message);
             meter.add(BrokerMetric.POP_RELEASED, 1);
-            changesOf(message).submit(caller, () -> message.returnAfter(RELEASED_MILLIS), _ -> {});
+            changesOf(message).submit(caller, () -> message.returnAfter(delayMillis), _ -> {});
         }
     }
 
@@ -142,19 +157,19 @@ public final class Renewals {
     /// visible. They may never have arrived, and would otherwise stay hidden for hours.
     private void renewOrRelease(Holder holder) {
         long now = lane.nanos();
-        boolean isMember = isMember(holder);
+        boolean isMember = isMember(holder.caller(), holder.group());
         if (holder.isGone(isMember, now)) releaseAll(holder);
-        else if (isMember && holder.isLongClosed(now))
+        else if (isMember && holder.isLongBroken(now))
             release(holder.caller(), holder.messages().takeUnconfirmed());
         for (var message : holder.messages().toRenew(now)) renew(holder, message);
     }
 
     /// Returns whether the consumer is registered in its group on any node. Also returns true while this node may
     /// lack another node's registrations.
-    private boolean isMember(Holder holder) {
+    private boolean isMember(Caller caller, String group) {
         if (!memberships.isComplete()) return true;
-        var members = memberships.of(holder.group());
-        return members != null && members.ids().contains(holder.caller().clientId());
+        var members = memberships.of(group);
+        return members != null && members.ids().contains(caller.clientId());
     }
 
     private void renew(Holder holder, UnackedMessage message) {

@@ -46,6 +46,17 @@ final class HeldMessagesTest {
     }
 
     @Test
+    void a_finished_message_confirms_the_others_of_its_response() {
+        var other = new UnackedMessage("g", "T", new Handle(1, 60_000, "broker-a", 0, 6, 200));
+        var held = new HeldMessages();
+        held.add(MESSAGE, "", 1);
+        held.add(other, "", 1);
+        held.remove(MESSAGE);
+        assertThat(held.takeUnconfirmed()).isEmpty();
+        assertThat(held.takeAll()).containsExactly(other);
+    }
+
+    @Test
     void a_receive_confirms_the_messages_that_were_sent_before_it() {
         var later = new UnackedMessage("g", "T", new Handle(2, 60_000, "broker-a", 0, 6, 200));
         var held = new HeldMessages();

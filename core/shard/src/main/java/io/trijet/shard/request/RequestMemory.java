@@ -94,8 +94,10 @@ public final class RequestMemory {
     private static int exemptBytes(Request request) {
         return switch (request) {
             case Request.Send _ -> 0;
-            case ConsumerRequest.SendHeartbeat _, ConsumerRequest.LockQueues _, Request.AcknowledgeBatch _ ->
-                RENEWAL_BYTES;
+            case ConsumerRequest.SendHeartbeat _,
+                    ConsumerRequest.LockQueues _,
+                    Request.AcknowledgeBatch _,
+                    Request.ConfirmOffers _ -> RENEWAL_BYTES;
             // A dropped transaction check would still count as an attempt. The leader limits the rate of
             // checks, and they never wait.
             case PushToClient call when call.push().code() == RequestCode.CHECK_TRANSACTION_STATE -> Integer.MAX_VALUE;
@@ -145,8 +147,10 @@ public final class RequestMemory {
             case Request.AcknowledgeBatch(var batch)
             when request.submission() != null ->
                 (long) ACK_ENTRY_BYTES * batch.entries().size();
-            case Request.AcknowledgeBatch _, ConsumerRequest.LockQueues _, ConsumerRequest.UnlockQueues _ ->
-                QUEUE_LIST_FACTOR * bytes;
+            case Request.AcknowledgeBatch _,
+                    Request.ConfirmOffers _,
+                    ConsumerRequest.LockQueues _,
+                    ConsumerRequest.UnlockQueues _ -> QUEUE_LIST_FACTOR * bytes;
             // A gRPC session counts its own subscriptions.
             case ConsumerRequest.SendHeartbeat(var heartbeat)
             when request.submission() == null -> decodedBytes(heartbeat);

@@ -11,15 +11,34 @@ import org.jspecify.annotations.Nullable;
 /// time is stale. `attempt` counts from 1; 0 stands for messages that no consumer has tried. `attemptId` identifies the
 /// request of an ordered consumer, which receives the same messages if it repeats the request with that id; otherwise
 /// it is empty.
-public record Delivery(long firstOffset, long pending, int attempt, long poppedMillis, long dueMillis, String attemptId)
+///
+/// With `isOffer`, no node has confirmed yet that it sent the messages to the consumer. An offer is due after
+/// `OFFER_MILLIS`, and its attempt then does not count.
+public record Delivery(
+        long firstOffset,
+        long pending,
+        int attempt,
+        long poppedMillis,
+        long dueMillis,
+        String attemptId,
+        boolean isOffer)
         implements Comparable<Delivery> {
     /// The maximum number of messages in one delivery.
     public static final int MAX = Long.SIZE;
 
+    /// How long an offer waits for its confirmation. That must outlast a failover, and leave time to deliver the
+    /// messages again within 10 s of a fault.
+    public static final long OFFER_MILLIS = 5_000;
+
     public Delivery {
-        if (firstOffset < 0 || (pending & 1) == 0 || attempt < 0)
+        if (firstOffset < 0 || (pending & 1) == 0 || attempt < (isOffer ? 1 : 0))
             throw new IllegalArgumentException(
                     "invalid delivery: offset " + firstOffset + ", pending " + pending + ", attempt " + attempt);
+    }
+
+    /// Creates a delivery that is not an offer.
+    public Delivery(long firstOffset, long pending, int attempt, long poppedMillis, long dueMillis, String attemptId) {
+        this(firstOffset, pending, attempt, poppedMillis, dueMillis, attemptId, false);
     }
 
     /// Returns a delivery for messages that no consumer has received yet. They are visible immediately, whatever
@@ -33,6 +52,21 @@ public record Delivery(long firstOffset, long pending, int attempt, long poppedM
     public int compareTo(Delivery other) {
         int byTime = Long.compare(dueMillis, other.dueMillis);
         return byTime != 0 ? byTime : Long.compare(firstOffset, other.firstOffset);
+    }
+
+    /// Returns the number of attempts that are used up if this delivery becomes due.
+    public int usedAttempts() {
+        return isOffer ? attempt - 1 : attempt;
+    }
+
+    /// Returns a copy that is not an offer, and is invisible for this long after its pop.
+    public Delivery confirmed(long invisibleMillis) {
+        return new Delivery(firstOffset, pending, attempt, poppedMillis, poppedMillis + invisibleMillis, attemptId);
+    }
+
+    /// Returns a copy that is an offer from `nowMillis` on.
+    public Delivery offeredAt(long nowMillis) {
+        return new Delivery(firstOffset, pending, attempt, poppedMillis, nowMillis + OFFER_MILLIS, attemptId, true);
     }
 
     public int count() {
@@ -64,6 +98,7 @@ public record Delivery(long firstOffset, long pending, int attempt, long poppedM
         if (left == pending) return this;
         if (left == 0) return null;
         int skipped = Long.numberOfTrailingZeros(left);
-        return new Delivery(firstOffset + skipped, left >>> skipped, attempt, poppedMillis, dueMillis, attemptId);
+        return new Delivery(
+                firstOffset + skipped, left >>> skipped, attempt, poppedMillis, dueMillis, attemptId, isOffer);
     }
 }

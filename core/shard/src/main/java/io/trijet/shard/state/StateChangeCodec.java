@@ -327,18 +327,25 @@ public final class StateChangeCodec {
         return new GroupOffset(in.text(), queue(in), in.int64());
     }
 
+    /// Writes a delivery. The attempt of an offer, which exists from feature level 6 on, is negated.
     static void delivery(StateWriter out, GroupDelivery popped) {
         queue(out.text(popped.group()), popped.queue());
         var delivery = popped.delivery();
-        out.int64(delivery.firstOffset()).int64(delivery.pending()).int32(delivery.attempt());
+        out.int64(delivery.firstOffset()).int64(delivery.pending());
+        out.int32(delivery.isOffer() ? -delivery.attempt() : delivery.attempt());
         out.int64(delivery.poppedMillis()).int64(delivery.dueMillis()).text(delivery.attemptId());
     }
 
     private static GroupDelivery delivery(StateReader in) {
+        var group = in.text();
+        var queue = queue(in);
+        long firstOffset = in.int64();
+        long pending = in.int64();
+        int attempt = in.int32();
         return new GroupDelivery(
-                in.text(),
-                queue(in),
-                new Delivery(in.int64(), in.int64(), in.int32(), in.int64(), in.int64(), in.text()));
+                group,
+                queue,
+                new Delivery(firstOffset, pending, Math.abs(attempt), in.int64(), in.int64(), in.text(), attempt < 0));
     }
 
     private static void queue(StateWriter out, QueueKey queue) {
