@@ -32,6 +32,7 @@ import io.trijet.dispatch.access.AccessControl;
 import io.trijet.dispatch.forward.Forwarder;
 import io.trijet.dispatch.overload.SendShedder;
 import io.trijet.dispatch.quota.QuotaViolations;
+import io.trijet.dispatch.route.ClientDeparture;
 import io.trijet.dispatch.route.OperatorRequests;
 import io.trijet.dispatch.route.RequestRouter;
 import io.trijet.environment.Connection;
@@ -207,6 +208,11 @@ public final class BrokerNode implements AutoCloseable {
     /// Returns the node's shared components, for protocol services that run on the core's lanes.
     public NodeParts parts() {
         return parts;
+    }
+
+    /// Returns what moves version 5 clients away before a shutdown.
+    public ClientDeparture departure() {
+        return shutdown.departure();
     }
 
     /// Transfers all leaderships to other nodes before a shutdown; see `NodeShutdown.stepDown`.

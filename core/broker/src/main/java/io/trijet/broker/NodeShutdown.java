@@ -4,6 +4,7 @@ package io.trijet.broker;
 import io.trijet.broker.node.NodeParts;
 import io.trijet.broker.node.NodeReplicas;
 import io.trijet.dispatch.forward.Forwarder;
+import io.trijet.dispatch.route.ClientDeparture;
 import io.trijet.replication.detector.FailureDetector;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -17,6 +18,7 @@ final class NodeShutdown {
     private final NodeReplicas replicas;
     private final FailureDetector detector;
     private final Forwarder forwarder;
+    private final ClientDeparture departure;
     private final AtomicBoolean isDraining = new AtomicBoolean();
     private final CompletableFuture<@Nullable Void> drained = new CompletableFuture<>();
 
@@ -25,6 +27,11 @@ final class NodeShutdown {
         this.replicas = replicas;
         this.detector = detector;
         forwarder = parts.requests().forwarder();
+        departure = new ClientDeparture(parts.config(), parts.requests().moves()::isAvoided, parts.environment());
+    }
+
+    ClientDeparture departure() {
+        return departure;
     }
 
     /// Transfers all leaderships to other nodes, and then forwards requests while clients discover the new leaders.
@@ -41,7 +48,10 @@ final class NodeShutdown {
         long deadlineNanos = parts.environment().clock().nanos() + atMost.toNanos();
         var leads = parts.routes().leads();
         var moves = parts.requests().moves();
+        var isOver = new AtomicBoolean();
+        departure.stepDown(isOver::get);
         forwarder.whenQuiet(() -> leads.isNoneHere() && !moves.hasProducers(), deadlineNanos, () -> {
+            isOver.set(true);
             boolean isSteppedDown = leads.isNoneHere();
             if (!isSteppedDown) detector.cancelYield();
             whenSteppedDown.accept(isSteppedDown);
@@ -49,12 +59,16 @@ final class NodeShutdown {
     }
 
     /// Stops acknowledging, fsyncs the log, and completes the requests that can be completed, including forwarded
-    /// ones. Open transactions get a second to finish; later requests are rejected. May be called more than once.
-    /// `whenDrained` runs on a lane, or synchronously if the node is already drained.
+    /// ones. Receives, and then open transactions, get a second to finish; later requests are rejected. May be
+    /// called more than once. `whenDrained` runs on a lane, or synchronously if the node is already drained.
     void drain(Runnable whenDrained) {
         var _ = drained.thenRun(whenDrained);
         if (!isDraining.compareAndSet(false, true)) return;
         parts.requests().quotas().close();
+        departure.drain(this::finishRequests);
+    }
+
+    private void finishRequests() {
         var router = parts.requests().router();
         router.finishTransactions(() -> replicas.drain(() -> forwarder.whenAnswered(() -> {
             detector.leave();

@@ -142,6 +142,11 @@ public final class MessagingService implements CallService {
         return unordered.warnings();
     }
 
+    /// Ends all receives before the node drains, and then runs `then` on the session lane.
+    public void finishReceives(Runnable then) {
+        lane.post(() -> receiving.finish(then));
+    }
+
     @Override
     public CallListener open(Method method, Caller caller, OptionalLong timeoutNanos, Responder responder) {
         var call = new Call(lane, method, caller, timeoutNanos, responder);
@@ -218,6 +223,7 @@ public final class MessagingService implements CallService {
 
     private void terminate(Call call) {
         sessions.terminate(call.caller());
+        receiving.terminate(call.caller().client());
         renewals.releaseAll(call.caller().client());
         call.answer(NotifyClientTerminationResponse.newBuilder()
                 .setStatus(Statuses.OK)

@@ -137,10 +137,10 @@ final class SimulatedGrpcCluster {
                         .routes()
                         .grpc()
                         .listensAt(new Address(config.own().broker().host(), 8081));
-            nodes.add(new Node(
-                    machine,
-                    broker,
-                    new MessagingService(broker.parts(), () -> broker.view().serving())));
+            var service =
+                    new MessagingService(broker.parts(), () -> broker.view().serving());
+            broker.departure().onDrain(service::finishReceives);
+            nodes.add(new Node(machine, broker, service));
         });
     }
 

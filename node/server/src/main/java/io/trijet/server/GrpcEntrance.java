@@ -45,11 +45,6 @@ final class GrpcEntrance {
         this.listener = listener;
     }
 
-    /// Returns the gRPC port; empty before `listen`, or if the node has none.
-    Optional<GrpcPort> port() {
-        return port;
-    }
-
     /// Returns the gRPC service's warnings for operators.
     List<String> warnings() {
         return service.map(MessagingService::warnings).orElse(List.of());
@@ -102,6 +97,9 @@ final class GrpcEntrance {
                 .routes()
                 .grpc()
                 .listensAt(new Address(host, opened.listen(listener, listen).port()));
+        var departure = broker.departure();
+        departure.onSendAway(() -> opened.sendAway(departure.isFinal()));
+        departure.onDrain(calls::finishReceives);
         service = Optional.of(calls);
         return opened;
     }

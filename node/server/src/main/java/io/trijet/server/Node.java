@@ -7,7 +7,6 @@ import io.trijet.broker.node.ShardOpener;
 import io.trijet.cluster.config.NodeConfig;
 import io.trijet.config.ConfigException;
 import io.trijet.config.ServerConfig;
-import io.trijet.entrance.grpc.GrpcPort;
 import io.trijet.entrance.health.HealthPort;
 import io.trijet.entrance.http.ControlApi;
 import io.trijet.entrance.http.HealthVerdicts;
@@ -378,7 +377,6 @@ public final class Node implements AutoCloseable {
     public boolean drain() {
         registrations.close();
         listener.stopAccepting();
-        grpc.port().ifPresent(GrpcPort::sendAway);
         var known = broker();
         if (known.isEmpty()) return true;
         var drained = new CountDownLatch(1);

@@ -120,7 +120,9 @@ final class SimulatedMember {
         parts.routes()
                 .grpc()
                 .listensAt(new Address(parts.config().own().broker().host(), 8081));
-        return new MessagingService(parts, this::acceptsClients);
+        var service = new MessagingService(parts, this::acceptsClients);
+        node.departure().onDrain(service::finishReceives);
+        return service;
     }
 
     /// Returns true if clients can connect.

@@ -79,7 +79,7 @@ public final class BrokerRequests {
                 request.get(),
                 listener -> {
                     hangUp[0] = listener;
-                    call.whenOver(listener);
+                    call.whenUnwanted(listener);
                 },
                 result -> call.post(() -> call.onResult(() -> {
                     // Remove the listener, because one receive may submit hundreds of requests.

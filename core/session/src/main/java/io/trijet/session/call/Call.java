@@ -33,6 +33,9 @@ public final class Call {
     private final long beganNanos;
     private final Responder responder;
     private final List<Runnable> whenOver = new ArrayList<>();
+    /// The tasks that make this call's requests to the broker stop waiting.
+    private final List<Runnable> hangUps = new ArrayList<>();
+
     private Runnable whenCutOff = () -> {};
     private @Nullable Runnable whenSettled;
     /// The number of requests that the broker has for this call.
@@ -43,6 +46,7 @@ public final class Call {
 
     private boolean isOver;
     private boolean isCancelled;
+    private boolean isHurried;
 
     /// Creates a call whose timeout starts now. May be called from any thread.
     public Call(SessionLane lane, Method method, Caller caller, OptionalLong timeoutNanos, Responder responder) {
@@ -131,9 +135,31 @@ public final class Call {
         else whenOver.add(then);
     }
 
-    /// Removes a listener that was added with `whenOver`.
-    void forget(Runnable then) {
-        whenOver.remove(then);
+    /// Runs `hangUp` when the call ends or is hurried, or immediately if it has already ended.
+    void whenUnwanted(Runnable hangUp) {
+        if (isOver) hangUp.run();
+        else hangUps.add(hangUp);
+    }
+
+    /// Removes a task that was added with `whenUnwanted`.
+    void forget(Runnable hangUp) {
+        hangUps.remove(hangUp);
+    }
+
+    /// Ends a long poll early: the requests that wait at the broker are withdrawn, and then submitted again.
+    public void hurry() {
+        isHurried = true;
+        hangUp();
+    }
+
+    /// Returns whether the call must not wait for messages any more.
+    public boolean isHurried() {
+        return isHurried;
+    }
+
+    private void hangUp() {
+        hangUps.forEach(Runnable::run);
+        hangUps.clear();
     }
 
     /// Sets the single listener that runs once the call is over and the broker has none of its requests.
@@ -215,6 +241,7 @@ public final class Call {
     private void end() {
         if (isOver) return;
         isOver = true;
+        hangUp();
         whenOver.forEach(Runnable::run);
         whenOver.clear();
         notifyIfSettled();

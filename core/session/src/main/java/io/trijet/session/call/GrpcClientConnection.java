@@ -49,8 +49,8 @@ public final class GrpcClientConnection {
         return isClosed() && !isSentAway;
     }
 
-    /// Called by the transport when it asks the client to use another connection (GOAWAY). The client then finishes its
-    /// calls on this one.
+    /// Called by the transport when it asks the client to use another connection (GOAWAY). The client then finishes
+    /// its calls on this one.
     public void markSentAway() {
         isSentAway = true;
     }

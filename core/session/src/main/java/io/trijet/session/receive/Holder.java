@@ -16,8 +16,8 @@ final class Holder {
     /// live consumer loses its registration if the node that received its heartbeats dies.
     private static final long OPEN_GRACE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /// How long it takes until the cluster's table of clients shows whether a consumer whose connection has broken has
-    /// connected again. Clients retry after a second.
+    /// How long it takes until the cluster's table of clients shows whether a consumer whose connection has broken
+    /// has connected again. Clients retry after a second.
     static final long RECONNECT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private static final int FIXED_BYTES = 800;

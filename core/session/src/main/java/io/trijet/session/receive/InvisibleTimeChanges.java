@@ -49,6 +49,10 @@ final class InvisibleTimeChanges {
         submitWaiting();
     }
 
+    boolean isIdle() {
+        return inFlightCount == 0 && waiting.isEmpty();
+    }
+
     /// Submits the changes that fit, and fails the late ones even if none fits: the requests in flight do not end while
     /// this node leads a shard that cannot commit.
     private void submitWaiting() {

@@ -62,6 +62,16 @@ final class MultiShardReceive {
         });
     }
 
+    /// Ends the receive as soon as no pop is in flight.
+    void hurry() {
+        receive.call().hurry();
+        endIfHurried();
+    }
+
+    private void endIfHurried() {
+        if (receive.call().isHurried() && inFlight.isEmpty()) deliverer.answerNothing(receive);
+    }
+
     private boolean hasTimeLeft() {
         return receive.leftMillis(lane.nanos()) > 0;
     }
@@ -105,5 +115,6 @@ final class MultiShardReceive {
         if (isDone) deliverer.answer(receive, target.brokerName, result);
         else if (mayBeExtended) endAfterAtLeast(0);
         Objects.requireNonNull(inFlight.remove(target)).accept(isDone);
+        endIfHurried();
     }
 }

@@ -45,7 +45,7 @@ record Receive(ReceiveMessageRequest request, Call call, long invisibleMillis, l
     }
 
     long leftMillis(long nowNanos) {
-        return Math.max(0, TimeUnit.NANOSECONDS.toMillis(endNanos - nowNanos));
+        return call.isHurried() ? 0 : Math.max(0, TimeUnit.NANOSECONDS.toMillis(endNanos - nowNanos));
     }
 
     Request.Pop pop(long pollMillis) {

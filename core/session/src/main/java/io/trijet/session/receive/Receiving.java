@@ -10,11 +10,14 @@ import io.trijet.protocol.Result;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.session.call.BrokerRequests;
 import io.trijet.session.call.Call;
+import io.trijet.session.call.ClientKey;
 import io.trijet.session.call.SessionLane;
 import io.trijet.session.call.Times;
 import io.trijet.session.client.Sessions;
 import io.trijet.shard.state.Catalog;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -40,6 +43,11 @@ public final class Receiving {
     /// rejected.
     private static final int OVERDRAFT_BYTES = 1 << 20;
 
+    /// The longest time for which receives hold up a drain.
+    private static final long FINISH_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final long FINISH_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
     /// The key under which waiting consumers share a `TopicWatch`. It includes the user and host, so that only
     /// consumers with the same permissions share one.
     private record WatchKey(String group, String topic, String user, String host) {}
@@ -53,6 +61,10 @@ public final class Receiving {
     private final Deliverer deliverer;
     private final MemoryAccount memory;
     private final Map<WatchKey, TopicWatch> watches = new HashMap<>();
+    /// The receives that are open or still have a pop at the broker, each with the task that ends its wait.
+    private final Map<Call, Runnable> unsettled = new LinkedHashMap<>();
+
+    private boolean isFinishing;
 
     public Receiving(
             SessionLane lane,
@@ -76,7 +88,9 @@ public final class Receiving {
         long invisible = request.getAutoRenew()
                 ? initialInvisibleMillis(request.getGroup().getName())
                 : Times.millis(request.getInvisibleDuration());
-        if (invisible < MIN_INVISIBLE_MILLIS)
+        // Clients repeat a busy receive soonest.
+        if (isFinishing) call.reject(Code.TOO_MANY_REQUESTS, "the node is shutting down; use another node");
+        else if (invisible < MIN_INVISIBLE_MILLIS)
             call.reject(Code.ILLEGAL_INVISIBLE_TIME, "the invisibleTime is too small. min is " + MIN_INVISIBLE_MILLIS);
         else if (invisible > MAX_INVISIBLE_MILLIS)
             call.reject(Code.ILLEGAL_INVISIBLE_TIME, "the invisibleTime is too large. max is " + MAX_INVISIBLE_MILLIS);
@@ -117,10 +131,43 @@ public final class Receiving {
         }
         memory.reserve(bytes);
         call.releaseRequest();
-        call.whenSettled(() -> memory.release(bytes));
+        unsettled.put(call, call::hurry);
+        call.whenSettled(() -> settled(call, bytes));
         if (!mayWait) popOnce(receive);
         else if (receive.request().getAutoRenew()) longPoll(receive);
-        else new MultiShardReceive(receive, lane, broker, deliverer).begin(this::watch);
+        else popAnywhere(receive);
+    }
+
+    private void settled(Call call, long bytes) {
+        unsettled.remove(call);
+        memory.release(bytes);
+    }
+
+    /// Ends the receives of a consumer that has shut down, so that no more messages are sent to it.
+    public void terminate(ClientKey client) {
+        unsettled.keySet().stream()
+                .filter(call -> call.caller().client().equals(client))
+                .toList()
+                .forEach(call -> call.reject(Code.MESSAGE_NOT_FOUND, "the consumer has shut down"));
+    }
+
+    /// Answers the waiting receives and rejects new ones, before a drain. Runs `then` once the leaders know what
+    /// became of all popped messages: a draining node could not report that.
+    public void finish(Runnable then) {
+        isFinishing = true;
+        List.copyOf(unsettled.values()).forEach(Runnable::run);
+        awaitFinished(lane.nanos() + FINISH_NANOS, then);
+    }
+
+    private void awaitFinished(long endNanos, Runnable then) {
+        if ((unsettled.isEmpty() && renewals.isIdle()) || lane.nanos() - endNanos >= 0) then.run();
+        else lane.after(FINISH_POLL_NANOS, () -> awaitFinished(endNanos, then));
+    }
+
+    private void popAnywhere(Receive receive) {
+        var anywhere = new MultiShardReceive(receive, lane, broker, deliverer);
+        unsettled.replace(receive.call(), anywhere::hurry);
+        anywhere.begin(this::watch);
     }
 
     /// Pops once without long polling, because memory is short. If there are no messages, rejects the call as busy,

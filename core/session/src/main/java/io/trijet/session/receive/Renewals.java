@@ -29,7 +29,8 @@ import java.util.concurrent.TimeUnit;
 public final class Renewals {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    /// The delay before a message becomes visible again if its consumer has left, or this node was too busy to send it.
+    /// The delay before a message becomes visible again if its consumer has left, or this node was too busy to send
+    /// it.
     private static final long RELEASED_MILLIS = 1000;
     /// The memory guaranteed for tracking unacknowledged messages, even if the shared memory budget is exhausted.
     private static final long ASSURED_BYTES = 4 << 20;
@@ -62,6 +63,11 @@ public final class Renewals {
 
     Confirmations confirmations() {
         return confirmations;
+    }
+
+    /// Returns whether the leaders have received all confirmations, renewals and releases.
+    boolean isIdle() {
+        return confirmations.isIdle() && changes.values().stream().allMatch(InvisibleTimeChanges::isIdle);
     }
 
     // ---- consumer events

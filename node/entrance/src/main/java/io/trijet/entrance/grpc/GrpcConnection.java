@@ -249,6 +249,7 @@ final class GrpcConnection extends Http2ConnectionHandler {
     /// transit are served too; the acknowledgement of a ping shows that the last one has arrived.
     void closeGracefully() {
         if (connection().goAwaySent()) return;
+        client.markSentAway();
         goAway(Integer.MAX_VALUE);
         ping(LEAVING_PING);
     }

@@ -33,6 +33,7 @@ public final class GrpcPort {
     private final GrpcTls tls;
     private final Map<EventExecutor, GrpcConnections> connections = new LinkedHashMap<>();
     private volatile boolean isPrepared;
+    private volatile boolean isEnded;
 
     public GrpcPort(
             EventLoops loops,
@@ -79,13 +80,19 @@ public final class GrpcPort {
     }
 
     private void accept(Channel channel, SendBacklog backlog) {
+        if (isEnded) {
+            var _ = channel.close();
+            return;
+        }
         if (!ConnectionMemory.of(channel).admitObjects(HTTP2_BYTES)) return;
         var ofLoop = Objects.requireNonNull(connections.get(channel.eventLoop()), "accepted on a foreign loop");
         channel.pipeline().addLast(new SharedPortTls(tls, ofLoop, backlog));
     }
 
-    /// Asks all clients to finish their calls and connect to another node. Called before the node stops.
-    public void sendAway() {
+    /// Asks all clients to finish their calls and connect again. With `isFinal`, new connections are closed from now
+    /// on, so that clients choose another node.
+    public void sendAway(boolean isFinal) {
+        if (isFinal) isEnded = true;
         forEach(GrpcConnection::closeGracefully);
     }
 

@@ -434,11 +434,24 @@ final class GrpcPortTest {
         var sent = send(rig.connect(), 1, 1).getFirst();
         await().atMost(PATIENCE).until(() -> !arrived.isEmpty());
 
-        rig.port.sendAway();
+        rig.port.sendAway(true);
         answer(1);
 
         assertThat(sent.get()).isEqualTo(Code.OK);
         await().atMost(PATIENCE).until(() -> rig.accepted().isEmpty());
+    }
+
+    @Test
+    void a_client_that_is_sent_away_may_come_back_unless_that_is_final() throws Exception {
+        rig.port.sendAway(false);
+        var served = send(rig.connect(), 1, 1).getFirst();
+        await().atMost(PATIENCE).until(() -> !arrived.isEmpty());
+        answer(1);
+        assertThat(served.get()).isEqualTo(Code.OK);
+
+        rig.port.sendAway(true);
+
+        assertThatThrownBy(send(rig.connect(), 1, 1).getFirst()::get).hasMessageContaining("UNAVAILABLE");
     }
 
     @Test

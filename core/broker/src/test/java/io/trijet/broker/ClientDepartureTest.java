@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.cluster.config.NameServerSettings;
+import io.trijet.cluster.config.PublicAddress;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.body.Heartbeat;
+import io.trijet.replication.ReplicationMode;
+import io.trijet.replication.mode.ReplicationFactory;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/// When a node that steps down or drains sends its version 5 clients away.
+final class ClientDepartureTest {
+    private static final PublicAddress ADDRESS =
+            new PublicAddress("mq.example.com", Optional.of("10.0.0.99"), List.of(30_001));
+
+    /// For each time that clients were sent away, whether it was for good.
+    private final List<Boolean> sentAway = new ArrayList<>();
+
+    private final List<Boolean> steppedDown = new ArrayList<>();
+
+    private TestCluster start(Optional<PublicAddress> address) {
+        var cluster = new TestCluster(
+                ReplicationMode.RAFT,
+                3,
+                List.of("broker-a"),
+                settings -> settings.with(new NameServerSettings(false, "", address)));
+        cluster.opener = ReplicationFactory::open;
+        cluster.start();
+        cluster.pass(Duration.ofSeconds(5));
+        var departure = cluster.node(0).broker().departure();
+        departure.onSendAway(() -> sentAway.add(departure.isFinal()));
+        return cluster;
+    }
+
+    /// A connected producer makes the node wait for the whole time.
+    private void stepDown(TestCluster cluster, int seconds) {
+        var heartbeat = new Heartbeat("c1", List.of("shop"), List.of(), 0, false);
+        new TestClient(cluster, cluster.node(0), 0).ask(RequestCode.HEART_BEAT, Fields.NONE, heartbeat.encode());
+        cluster.node(0).broker().stepDown(Duration.ofSeconds(seconds), steppedDown::add);
+    }
+
+    @Test
+    void clients_are_sent_away_once_the_load_balancer_avoids_the_node_and_for_good_when_it_drains() {
+        var cluster = start(Optional.of(ADDRESS));
+        stepDown(cluster, 3);
+        cluster.pass(Duration.ofMillis(1500));
+        assertThat(sentAway).isEmpty();
+
+        cluster.pass(Duration.ofSeconds(10));
+        assertThat(sentAway).containsExactly(false);
+
+        cluster.node(0).broker().drain(() -> {});
+        assertThat(sentAway).containsExactly(false, true);
+    }
+
+    @Test
+    void without_a_load_balancer_they_stay_until_the_node_drains() {
+        var cluster = start(Optional.empty());
+        stepDown(cluster, 5);
+
+        cluster.pass(Duration.ofSeconds(10));
+
+        assertThat(steppedDown).containsExactly(true);
+        assertThat(sentAway).isEmpty();
+    }
+
+    @Test
+    void a_node_that_nobody_can_replace_keeps_its_clients() {
+        var cluster = start(Optional.of(ADDRESS));
+        for (int node = 1; node < 3; node++) cluster.node(node).broker().stepDown(Duration.ofSeconds(30), _ -> {});
+        cluster.pass(Duration.ofMillis(300));
+        stepDown(cluster, 5);
+
+        cluster.pass(Duration.ofSeconds(10));
+
+        assertThat(steppedDown).containsExactly(false);
+        assertThat(sentAway).isEmpty();
+    }
+}
