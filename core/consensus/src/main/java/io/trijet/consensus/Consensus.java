@@ -51,6 +51,7 @@ public final class Consensus {
         switch (event) {
             case Event.DeadlinePassed _ -> onDeadline();
             case Event.Eligible(boolean canVoteAndLead) -> member.becomeEligible(canVoteAndLead);
+            case Event.Behind(boolean isBehind) -> member.setBehind(isBehind);
             case Event.LogEndsAt(var last) -> member.logEndsAt(last);
             case Event.Configured(var configuration) -> member.configure(configuration);
             case Event.Opened(long end) -> onOpened(end);

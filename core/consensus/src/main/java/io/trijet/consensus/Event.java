@@ -13,6 +13,11 @@ public sealed interface Event {
     /// ineligible leader steps down immediately.
     record Eligible(boolean canVoteAndLead) implements Event {}
 
+    /// Whether this member would need a long time before it could serve as the leader; false until the first such
+    /// event. It still votes. But it ignores a leadership transfer, and campaigns only after the others have had
+    /// their chance.
+    record Behind(boolean isBehind) implements Event {}
+
     /// The end of the log has moved through an append or a truncation. This need not be reported at once, only
     /// before the next election message or deadline. During a leadership transfer it must also precede each
     /// acknowledgement.

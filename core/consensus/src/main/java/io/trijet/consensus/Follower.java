@@ -72,9 +72,18 @@ final class Follower implements RoleState {
         return new RaftRole.Follower(leader);
     }
 
+    /// Returns the end of the election timeout; `Long.MAX_VALUE` if this member may not campaign.
+    long timeoutNanos() {
+        return member.mayCampaign() ? deadlineNanos : Long.MAX_VALUE;
+    }
+
+    /// Lets a member that is behind wait until the timeouts of all others have ended too. It must campaign in the
+    /// end, because its log may be the only one that a majority would elect.
     @Override
     public long deadlineNanos() {
-        return member.mayCampaign() ? deadlineNanos : Long.MAX_VALUE;
+        long nanos = timeoutNanos();
+        if (nanos == Long.MAX_VALUE || !member.isBehind()) return nanos;
+        return nanos + member.timeouts().election().maxNanos();
     }
 
     @Override

@@ -30,6 +30,7 @@ final class RaftMember {
     private long committed;
     private boolean isEligible;
     private boolean wasEligible;
+    private boolean isBehind;
     private boolean isFailed;
     /// The leader of the current term, once known. Retained when this member no longer follows it.
     private OptionalInt leaderOfTerm = OptionalInt.empty();
@@ -105,6 +106,14 @@ final class RaftMember {
 
     boolean isEligible() {
         return isEligible;
+    }
+
+    boolean isBehind() {
+        return isBehind;
+    }
+
+    void setBehind(boolean now) {
+        isBehind = now;
     }
 
     /// Returns true if this member may request votes. A member that is being removed from the voters must still
@@ -280,7 +289,7 @@ final class RaftMember {
     /// cannot delay its candidacy by raising the term.
     private long deadlineAfter() {
         return switch (roleState) {
-            case Follower follower -> isEligible ? follower.deadlineNanos() : after(config().election());
+            case Follower follower -> isEligible ? follower.timeoutNanos() : after(config().election());
             case Candidate _ -> after(timeouts.retry());
             case Leader _ -> after(config().election());
         };

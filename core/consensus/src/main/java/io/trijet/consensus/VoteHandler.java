@@ -48,7 +48,7 @@ final class VoteHandler {
         long retryNanos = member.after(member.timeouts().retry());
         return switch (member.roleState()) {
             case Follower follower -> {
-                follower.waitUntil(Math.max(follower.deadlineNanos(), retryNanos));
+                follower.waitUntil(Math.max(follower.timeoutNanos(), retryNanos));
                 yield true;
             }
             case Candidate candidate -> {
@@ -129,7 +129,7 @@ final class VoteHandler {
         learn(from, takeOver.term());
         var leader = member.leaderOfTerm();
         boolean isFromLeader = takeOver.term() == member.term() && leader.isPresent() && leader.getAsInt() == from;
-        if (isFromLeader && member.isEligible() && !isBusy())
+        if (isFromLeader && member.isEligible() && !member.isBehind() && !isBusy())
             member.campaign(true, "leadership transfer from member " + from);
     }
 

@@ -68,6 +68,7 @@ final class ScriptedShard {
             case "read" -> new Event.Read(number(words, 2));
             case "transfer" -> new Event.Transfer(number(words, 2));
             case "eligible" -> new Event.Eligible(Boolean.parseBoolean(words.get(2)));
+            case "behind" -> new Event.Behind(Boolean.parseBoolean(words.get(2)));
             case "hears-leader" -> new Event.LeaderSeen(number(words, 2), number(words, 3));
             case "hears-term" -> new Event.TermSeen(number(words, 2), number(words, 3));
             case "acknowledged" ->
