@@ -111,6 +111,13 @@ public interface Replication extends AutoCloseable {
         /// Called when the safe end (high watermark) advances.
         void safe(long safeEnd);
 
+        /// Returns true while the broker must process much of the committed log before it could serve as the
+        /// leader. This member then does not count as caught up, accepts no leadership transfer, and
+        /// campaigns last.
+        default boolean isBehind() {
+            return false;
+        }
+
         void leadership(Leadership leadership);
 
         /// Called when `acknowledgement()` changes, because waiting sends may now need a response.

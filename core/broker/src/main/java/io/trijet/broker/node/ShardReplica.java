@@ -49,6 +49,7 @@ final class ShardReplica implements Replication.Listener {
     private final StateMachine machine;
     private final SharedCatalog catalog;
     private final DerivedState derived;
+    private final IndexBacklog backlog;
     private final ShardPublisher publisher;
     private final RequestGuard guard;
     private final PausedRequests paused;
@@ -57,7 +58,6 @@ final class ShardReplica implements Replication.Listener {
     private Leadership leadership = new Leadership.Following(0, Optional.empty());
     private Lane.@Nullable Timer clockCheck;
     private boolean started;
-    private boolean isReplaying;
     private boolean draining;
     // Whether the log was reset for a snapshot install whose broker state has not been restored yet.
     private boolean awaitsState;
@@ -71,6 +71,7 @@ final class ShardReplica implements Replication.Listener {
         appender = services.writing().appender();
         machine = services.state().machine();
         derived = new DerivedState(parts);
+        backlog = new IndexBacklog(context, parts.indexer(), services.node().detector());
         publisher = new ShardPublisher(parts);
         guard = new RequestGuard(context.lane(), appender::appendCount);
         paused = new PausedRequests(context, services.storage().log(), services.leadership(), this::isServing);
@@ -128,8 +129,7 @@ final class ShardReplica implements Replication.Listener {
         if (!awaitsState) parts.orStop(derived::checkStart);
         parts.orStop(parts.indexer()::mustCatchUp);
         started = true;
-        boolean isBehind = parts.indexer().position() < services.replication().safeEnd();
-        if (isBehind && !awaitsState && !parts.indexer().hasCaughtUp()) replaying(true);
+        if (!awaitsState) backlog.replayBegan();
         parts.indexer().whenWalked(this::indexed);
         publishCatalog();
         services.storage().housekeeping().start();
@@ -178,17 +178,14 @@ final class ShardReplica implements Replication.Listener {
         indexed();
     }
 
-    /// Marks this node as unfit to lead while the replica replays its log after a restart. The replica may already
-    /// be in sync, but as leader it could not serve clients until the replay ends.
-    private void replaying(boolean now) {
-        isReplaying = now;
-        var why = Optional.of("it is still replaying its log").filter(_ -> now);
-        services.node().detector().yieldWhile(context.name() + " replay", why);
+    @Override
+    public boolean isBehind() {
+        return backlog.isBehind();
     }
 
     /// Called after more committed records have been applied to the indexes and the state.
     private void indexed() {
-        if (isReplaying && parts.indexer().hasCaughtUp()) replaying(false);
+        backlog.changed();
         publishCatalog();
         requests.progressed();
     }
@@ -241,8 +238,12 @@ final class ShardReplica implements Replication.Listener {
         long indexed = Math.min(parts.indexer().position(), position);
         derived.truncate(position);
         stopLeading();
-        if (isSafeKept) derived.rewind(indexed);
-        else derived.rebuild();
+        if (isSafeKept) {
+            derived.rewind(indexed);
+        } else {
+            derived.rebuild();
+            backlog.replayBegan();
+        }
         if (leadership instanceof Leadership.Leading(long term)) beginToLead(term);
     }
 
@@ -279,6 +280,7 @@ final class ShardReplica implements Replication.Listener {
         if (context.isFirst()) catalog.truncated(0);
         stopLeading();
         derived.restore(position, state);
+        backlog.replayBegan();
     }
 
     @Override

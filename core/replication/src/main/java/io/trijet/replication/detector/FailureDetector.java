@@ -187,12 +187,14 @@ public final class FailureDetector {
 
     /// Sets or clears a reason why this node should not lead, such as a full disk. `source` names the reporting
     /// component. While any reason is set, the node gives up leadership of all shards but continues its other work.
-    /// The other members learn of this with the next heartbeat. Thread-safe.
+    /// The other members are notified at once, so that they start no transfer to it. Thread-safe.
     public void yieldWhile(String source, Optional<String> why) {
         lane.post(() -> {
+            var before = reported();
             if (why.isPresent()) unfit.put(source, why.get());
             else unfit.remove(source);
             publish();
+            if (before == NodeHeartbeat.Intent.STAYS && reported() != before && sequence > 0) sendHeartbeat();
         });
     }
 

@@ -343,7 +343,7 @@ public final class AppendReceiver {
         if (!isAligned || parts.local().hasCaughtUp() || !context.confirms()) return;
         boolean isDone = catchUp.isDone(
                 parts.local().progress(), leaderEnd, parts.clock().nanos());
-        if (isDone) parts.local().caughtUp();
+        if (isDone && !parts.local().listener().isBehind()) parts.local().caughtUp();
     }
 
     public void snapshot(InstallSnapshot piece) throws IOException {

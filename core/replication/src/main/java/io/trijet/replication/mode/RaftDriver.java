@@ -140,6 +140,11 @@ final class RaftDriver {
         decide(new Event.Eligible(canVoteAndLead));
     }
 
+    /// Notifies the consensus core whether the broker is behind with the log.
+    void updateBehind() throws IOException {
+        step(new Event.Behind(local.listener().isBehind()));
+    }
+
     /// Notifies the consensus core if the grouping of members into zones has changed. A commit requires replicas in
     /// two of these zones.
     void zones(List<Set<NodeId>> now) throws IOException {
@@ -160,6 +165,7 @@ final class RaftDriver {
         step(new Event.LogEndsAt(lastRecord()));
         step(new Event.Persisted(local.progress()));
         step(new Event.CommittedTo(local.advertisedSafeEnd()));
+        updateBehind();
         step(event);
     }
 

@@ -323,6 +323,7 @@ final class RaftReplication extends ReplicatedMember {
                 () -> voterChange.isComplete(
                         configurations.committed(local.advertisedSafeEnd()).voting()));
         updateEligibility();
+        raft.updateBehind();
         if (role() instanceof LeaderRole leading) leaderTick(leading, nowNanos);
         transfers.tick(nowNanos, raft.isLeader());
     }

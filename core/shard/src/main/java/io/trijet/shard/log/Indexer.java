@@ -96,6 +96,11 @@ public final class Indexer {
         return walked;
     }
 
+    /// Returns the size of the committed log that remains to be indexed.
+    public long backlogBytes() {
+        return Math.max(0, safeEnd - walked);
+    }
+
     /// Returns whether all committed records are indexed and, on a new leader, the uncommitted ones have been
     /// scanned.
     boolean isCaughtUp() {
