@@ -100,6 +100,9 @@ enum Fault {
     LOOPS,
     /// Uncached reads are slow, and the page cache is evicted again and again (`ColdDisk`).
     COLD_DISK,
+    /// Each step of a node's long work, such as indexing, takes 0.25 to 4 ms until the faults end. With small
+    /// steps, a short log then takes as long as a large one.
+    SLOW_STEPS,
     /// A producer has more than a thousand sends in flight at once.
     BURST,
     /// The nodes have small heaps of different sizes, and clients fill the shares of their memory budgets.
@@ -207,7 +210,7 @@ enum Fault {
             case POWER_CUT, BLACKOUT, CRASH_IN_CALL, FORCE_ERROR, WRITE_ERROR, DISK_FULL -> keepsPages;
             case FAILING_CONSUMERS, FLOOD, DAYS, DRILLS, APPLICATIONS ->
                 (mode == ReplicationMode.RAFT || mode == ReplicationMode.SINGLE) && flush == FlushMode.SYNC;
-            case SLOW, LASTING_CUT -> mode == ReplicationMode.RAFT;
+            case SLOW, SLOW_STEPS, LASTING_CUT -> mode == ReplicationMode.RAFT;
             case CUT, ISOLATE, RESET, STAY_AWAY, OLD_CONFIG, PROMOTE -> mode != ReplicationMode.SINGLE;
             case KILL,
                     LEAVE,

@@ -100,6 +100,7 @@ final class FaultInjector {
             member.machine().disk().faults().clear();
             member.machine().disk().restoreFreeSpace();
             ColdDisk.repair(member.machine(), cluster.plan().faults());
+            member.machine().stepTakes(0);
             member.machine().resume();
             member.release();
             member.start();

@@ -40,6 +40,7 @@ final class FaultMix {
             Map.entry(Fault.OTHER_FILES, 33),
             Map.entry(Fault.PARTIAL_PARTITION, 20),
             Map.entry(Fault.SECOND_CLUSTER, 33),
+            Map.entry(Fault.SLOW_STEPS, 25),
             Map.entry(Fault.SMALL_HEAPS, 17),
             Map.entry(Fault.UPGRADE, 33),
             Map.entry(Fault.VERSION_5, 33),
@@ -61,6 +62,7 @@ final class FaultMix {
             Fault.MIRROR,
             Fault.OPERATORS,
             Fault.PARTIAL_PARTITION,
+            Fault.SLOW_STEPS,
             Fault.SMALL_HEAPS);
 
     /// The expensive kinds, which are not drawn together with `LIGHT_LOAD`.

@@ -56,6 +56,7 @@ final class FaultSchedule extends FaultSource {
             case CRASH_IN_CALL -> machines.crashInCall(member);
             case PAUSE -> machines.pause(member);
             case SLOW -> new SlowMachines(this).inject(member);
+            case SLOW_STEPS -> member.machine().stepTakes(250_000L << chance.nextInt(5));
             case ZONES -> network.isolateZone(cluster.zones().of(member.id()));
             case STARVE -> machines.starve(member);
             case LOOPS -> machines.stallLoops(member);

@@ -157,6 +157,7 @@ final class SimulationRun {
         cluster.degradeLinks();
         new InvariantWatcher(cluster, growth, () -> !guarantee().readsAreStable(), this::violated).start();
         new TwoZoneWatcher(cluster, this::violated).start();
+        new HandoverWatcher(cluster, this::violated).start();
         load.start();
         faults.start();
         if (losesMajority()) {

@@ -20,6 +20,7 @@ final class SimulatedLoop {
     private boolean isScheduled;
     private boolean isPaused;
     private long busyUntilNanos;
+    private long stepNanos;
 
     /// A task of one lane.
     private record Task(SimulatedLane lane, Runnable work) {}
@@ -44,8 +45,16 @@ final class SimulatedLoop {
 
     void yieldThen(SimulatedLane lane, Runnable rest) {
         var task = new Task(lane, rest);
-        yielded.add(() -> run(task));
+        yielded.add(() -> {
+            world.spend(stepNanos);
+            run(task);
+        });
         schedule();
+    }
+
+    /// Sets the processor time of each task that continues long work after a yield.
+    void stepTakes(long nanos) {
+        stepNanos = nanos;
     }
 
     long busyUntilNanos() {

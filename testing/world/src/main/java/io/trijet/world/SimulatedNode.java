@@ -35,6 +35,7 @@ public final class SimulatedNode {
     private int laneCapacity = SimulatedLane.DEFAULT_CAPACITY;
     private Optional<ObjectStorage> archive = Optional.empty();
     private int loopCount = 1;
+    private long stepNanos;
     private long heapBytes = MemoryBudget.DEFAULT_HEAP_BYTES;
     private Tuning tuning = Tuning.STANDARD;
     private int processes;
@@ -59,6 +60,7 @@ public final class SimulatedNode {
         processes++;
         loops.clear();
         while (loops.size() < loopCount) loops.add(new SimulatedLoop(world, clock));
+        stepTakes(stepNanos);
         disk.revive();
         var begun = new Environment(
                 clock,
@@ -124,6 +126,13 @@ public final class SimulatedNode {
     /// Sets the tuning of the next process.
     public void tuning(Tuning next) {
         tuning = next;
+    }
+
+    /// Sets the processor time of each step of long work, such as indexing, in this process and later ones. The
+    /// default is zero.
+    public void stepTakes(long nanos) {
+        stepNanos = nanos;
+        loops.forEach(loop -> loop.stepTakes(nanos));
     }
 
     /// Blocks one event loop, chosen by `number`, until `untilNanos`.
