@@ -36,15 +36,22 @@ final class LockSweep {
     private final ShardContext context;
     private final QueueLocks.Parts parts;
     private final LockAges ages;
+    private final LockWaiters waiters;
     private final BiConsumer<String, List<QueueKey>> release;
     private boolean isRunning;
     /// Whether this pass has seen a lock that a new leader would take for unexpired, unless the clock is logged.
     private boolean isClockDue;
 
-    LockSweep(ShardContext context, QueueLocks.Parts parts, LockAges ages, BiConsumer<String, List<QueueKey>> release) {
+    LockSweep(
+            ShardContext context,
+            QueueLocks.Parts parts,
+            LockAges ages,
+            LockWaiters waiters,
+            BiConsumer<String, List<QueueKey>> release) {
         this.context = context;
         this.parts = parts;
         this.ages = ages;
+        this.waiters = waiters;
         this.release = release;
     }
 
@@ -82,11 +89,18 @@ final class LockSweep {
         if (now - age.renewedMillis() >= ABANDONED_MILLIS) {
             abandoned.computeIfAbsent(key.group(), _ -> new ArrayList<>()).add(key.queue());
         } else if (mayLogAges() && (lock.age() != null || LockRule.isOverdue(age, now))) {
-            isClockDue |= table().clockMillis() < ages.expiryMillis(key, lock);
+            boolean hasTimeLeft = table().clockMillis() < ages.expiryMillis(key, lock);
+            isClockDue |= hasTimeLeft;
+            if (hasTimeLeft && age.isOwnerAbsent() && notifiesChanges(key.group())) waiters.addGroup(key);
             if (table().ageOf(lock).filter(age::equals).isPresent()) return;
             var alike = new Alike(key.group(), new QueueLock(lock.owner(), lock.mayOverrun(), age));
             aged.computeIfAbsent(alike, _ -> new ArrayList<>()).add(key.queue());
         }
+    }
+
+    private boolean notifiesChanges(String name) {
+        var group = parts.catalog().get().group(name);
+        return group != null && group.notifiesChanges();
     }
 
     /// Returns false while nothing can be committed, because the owner could then not renew a lock with a logged age.

@@ -81,8 +81,8 @@ public final class QueueLocks implements Feature {
         this.ages = ages;
         machine = parts.machine;
         leadership = parts.leadership;
-        sweep = new LockSweep(context, parts, ages, this::release);
         waiters = new LockWaiters(context, outbox, this::isFree);
+        sweep = new LockSweep(context, parts, ages, waiters, this::release);
     }
 
     private int maxLocks() {

@@ -90,6 +90,22 @@ final class LockReleaseTest {
         assertThat(next.notifications()).isEqualTo(before + 1);
     }
 
+    @Test
+    void a_client_that_the_previous_leader_refused_is_told_of_the_expiry() {
+        owner(false).line.hangUp();
+        var next = world.join("next", world.follower(1));
+        assertThat(next.lock()).isFalse();
+        world.passSeconds(20);
+        world.transferTo(world.follower(0));
+        world.passSeconds(10);
+        long before = next.notifications();
+
+        world.passSeconds(10);
+
+        assertThat(next.notifications()).isEqualTo(before + 1);
+        assertThat(next.lock()).isTrue();
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void unregistering_releases_the_locks_once_the_client_has_stopped(boolean isAtLeader) {
