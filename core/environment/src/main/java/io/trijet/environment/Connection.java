@@ -14,6 +14,11 @@ public interface Connection {
     /// Returns the client's address.
     Address remote();
 
+    /// Returns whether the client connected to a port of the VIP channel, which carries neither pulls nor heartbeats.
+    default boolean isVipChannel() {
+        return false;
+    }
+
     /// Sends `bytes`, which may be reused once the call returns. Does nothing on a closed connection.
     void push(MemorySegment bytes);
 

@@ -2,6 +2,7 @@
 package io.trijet.server;
 
 import io.trijet.config.ServerConfig;
+import io.trijet.entrance.remoting.FrameHandler;
 import io.trijet.entrance.remoting.Listener;
 import io.trijet.environment.Address;
 import io.trijet.environment.Connection;
@@ -41,15 +42,19 @@ final class ShardPorts {
 
     /// Opens the first shard's client port, and returns the bound address.
     Address openFirst() throws IOException {
-        return listen(config.node().shards().getFirst(), 0, config.listening().broker());
+        return listen(
+                config.node().shards().getFirst(),
+                new ServerConfig.ClientAddress(config.listening().broker(), 0, false));
     }
 
-    private Address listen(String shard, int number, Address address) throws IOException {
+    private Address listen(String shard, ServerConfig.ClientAddress address) throws IOException {
+        int number = address.shard();
         boolean hasPortEach = config.listening().more().stream().anyMatch(other -> !other.isOptional());
-        return listener.listen(
-                address,
-                (frame, connection) -> handler.handle(frame, connection, number),
-                hasPortEach || number > 0 ? loops.lane(shard).loop() : loops.group());
+        FrameHandler own = (frame, connection) -> handler.handle(frame, connection, number);
+        var on = hasPortEach || number > 0 ? loops.lane(shard).loop() : loops.group();
+        return address.isOptional()
+                ? listener.listenForVipChannel(address.listen(), own, on)
+                : listener.listen(address.listen(), own, on);
     }
 
     /// Opens the remaining client ports and the VIP ports of the shards that exist at startup.
@@ -74,7 +79,7 @@ final class ShardPorts {
     private void open(String shard, ServerConfig.ClientAddress address, Map<String, String> addresses)
             throws IOException {
         try {
-            var bound = listen(shard, address.shard(), address.listen());
+            var bound = listen(shard, address);
             if (!address.isOptional()) addresses.put("group." + shard, bound.toString());
         } catch (IOException e) {
             if (!address.isOptional())

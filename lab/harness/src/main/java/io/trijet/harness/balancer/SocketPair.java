@@ -29,10 +29,11 @@ record SocketPair(Socket client, Socket node) {
         }
     }
 
+    /// Closes both sockets. The client's is reset, because Java clients before 5.1.3 overlook a normal close.
     void close() {
         try (client;
                 node) {
-            // Closes both sockets, even if closing one fails.
+            client.setSoLinger(true, 0);
         } catch (IOException _) {
             // The sockets are no longer used, so the error does not matter.
         }

@@ -8,6 +8,7 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 import io.trijet.config.RemotingLimits;
 import io.trijet.environment.Meter;
 import io.trijet.environment.Metric;
+import io.trijet.protocol.CloseDetection;
 import io.trijet.protocol.FrameCodec;
 import io.trijet.protocol.FrameHead;
 import io.trijet.protocol.MalformedFrameException;
@@ -151,8 +152,10 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
             rejectTooLong(in, length);
         } else if (fitsWindow() && in.readableBytes() - LENGTH_BYTES >= length && isItsTurn()) {
             isInWindow = false;
-            receivedAny = true;
             var frame = firstOf(in, LENGTH_BYTES + length);
+            if (!receivedAny)
+                FrameHead.read(frame).ifPresent(first -> connection.endFor(CloseDetection.of(first.replyFormat())));
+            receivedAny = true;
             in.skipBytes(LENGTH_BYTES + length);
             dispatch(frame);
         }

@@ -118,7 +118,12 @@ public final class Listener implements AutoCloseable {
     /// Listens on an address with a dedicated frame handler, and runs its connections only on the given event
     /// loops.
     public Address listen(Address address, FrameHandler own, EventLoopGroup on) throws IOException {
-        return listen(address, bootstrap(channel -> accept(channel, own), on));
+        return listen(address, bootstrap(channel -> accept(channel, own, false), on));
+    }
+
+    /// Listens like `listen`, on a port of the VIP channel.
+    public Address listenForVipChannel(Address address, FrameHandler own, EventLoopGroup on) throws IOException {
+        return listen(address, bootstrap(channel -> accept(channel, own, true), on));
     }
 
     /// Listens on an address for a protocol other than remoting, such as gRPC. `setUp` is called for each accepted
@@ -272,10 +277,10 @@ public final class Listener implements AutoCloseable {
         return true;
     }
 
-    private void accept(Channel channel, FrameHandler own) {
+    private void accept(Channel channel, FrameHandler own, boolean isVipChannel) {
         var ofLoop = clientsOf(channel);
         var outbox = loops.outbox(channel);
-        var connection = new NettyConnection(channel, outbox, inFlight.newWindow());
+        var connection = new NettyConnection(channel, outbox, inFlight.newWindow(), isVipChannel);
         connections.add(connection);
         channel.closeFuture().addListener(_ -> connections.remove(connection));
         tls.accept(channel, () -> plain(channel));
@@ -307,8 +312,10 @@ public final class Listener implements AutoCloseable {
         ports.forEach(ClientPort::end);
     }
 
+    /// Stops accepting connections, and prepares the existing ones for being closed with their event loops.
     @Override
     public void close() {
         stopAccepting();
+        connections.forEach(NettyConnection::announceStop);
     }
 }

@@ -9,6 +9,7 @@ import io.trijet.dispatch.overload.SendBacklog;
 import io.trijet.environment.Address;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
+import io.trijet.protocol.CloseDetection;
 import io.trijet.runtime.SocketWriter;
 import io.trijet.runtime.buffer.ConnectionMemory;
 import java.lang.foreign.MemorySegment;
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// Bytes pushed during a pass of the socket's loop are written together at its end; bytes from other threads
 /// are copied and passed to the loop. Closing first sends what was pushed before, as far as the socket accepts
-/// it.
+/// it, and ends the connection in a way that its client notices.
 final class NettyConnection implements Connection, SendBacklog.Source {
     private static final Logger LOG = LoggerFactory.getLogger(NettyConnection.class);
     private static final Duration LINGER_TIME = Duration.ofSeconds(1);
@@ -37,6 +38,7 @@ final class NettyConnection implements Connection, SendBacklog.Source {
     private final SocketWriter outbox;
     private final ConnectionMemory memory;
     private final Address remote;
+    private final boolean isVipChannel;
     private final AtomicBoolean isLeaving = new AtomicBoolean();
     private final SendBacklog backlog = new SendBacklog();
     private final ClientWindow window;
@@ -47,7 +49,11 @@ final class NettyConnection implements Connection, SendBacklog.Source {
     /// The unsent bytes up to which the connection has room to spare.
     private volatile long ampleBytes;
 
-    NettyConnection(Channel channel, SocketWriter outbox, ClientWindow window) {
+    /// Whether the client overlooks a normal close; see `NoticeableClose`.
+    private volatile boolean needsError;
+
+    NettyConnection(Channel channel, SocketWriter outbox, ClientWindow window, boolean isVipChannel) {
+        this.isVipChannel = isVipChannel;
         this.window = window;
         this.channel = channel;
         this.outbox = outbox;
@@ -59,6 +65,22 @@ final class NettyConnection implements Connection, SendBacklog.Source {
     @Override
     public Address remote() {
         return remote;
+    }
+
+    @Override
+    public boolean isVipChannel() {
+        return isVipChannel;
+    }
+
+    /// Prepares the end of the connection for what its client can detect. Must be called on the loop.
+    void endFor(CloseDetection client) {
+        needsError = client == CloseDetection.ERRORS_ONLY;
+        if (needsError) NoticeableClose.arm(channel);
+    }
+
+    private void writeLast() {
+        if (needsError) NoticeableClose.announce(channel, outbox);
+        else outbox.writeAll();
     }
 
     @Override
@@ -168,7 +190,7 @@ final class NettyConnection implements Connection, SendBacklog.Source {
     /// Closes at once because of the client's behaviour. The caller has counted or logged the reason.
     void closeNow() {
         channel.eventLoop().execute(() -> {
-            outbox.writeAll();
+            writeLast();
             closeSocket();
         });
     }
@@ -189,10 +211,15 @@ final class NettyConnection implements Connection, SendBacklog.Source {
     void closeGracefully() {
         if (!isLeaving.compareAndSet(false, true)) return;
         outbox.onLoop(() -> {
-            outbox.writeAll();
+            writeLast();
             if (channel instanceof DuplexChannel duplex) closeOutput(duplex);
             else closeSocket();
         });
+    }
+
+    /// Closes the connection now if its client would overlook that the process stops. Thread-safe.
+    void announceStop() {
+        if (needsError) closeGracefully();
     }
 
     /// Disconnects like `closeGracefully`, but notifies the client immediately even if the socket's loop is
@@ -200,7 +227,8 @@ final class NettyConnection implements Connection, SendBacklog.Source {
     /// Thread-safe.
     void cutOff() {
         closeGracefully();
-        SocketShutdown.ofOutput(channel);
+        if (needsError) SocketShutdown.reset(channel);
+        else SocketShutdown.ofOutput(channel);
     }
 
     private void closeOutput(DuplexChannel duplex) {

@@ -8,7 +8,7 @@ import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Shuts a socket down by a direct system call (`shutdown(2)`), without the event loop that owns it, which may
+/// Shuts a socket down by a direct system call, without the event loop that owns it, which may
 /// be blocked. The loop still owns the socket and closes it when it runs again.
 ///
 /// Not possible for sockets of the fallback transport (`nio`): they stay open until the loop runs again.
@@ -19,18 +19,27 @@ final class SocketShutdown {
 
     /// Shuts down a connection's output, so that the peer sees the end of the stream.
     static void ofOutput(Channel connected) {
-        shutdown(connected, false);
+        apply(connected, socket -> socket.shutdown(false, true));
+    }
+
+    /// Resets a connection, so that the peer sees an error.
+    static void reset(Channel connected) {
+        apply(connected, Socket::disconnect);
     }
 
     /// Shuts down a listening socket, so that the kernel refuses new connections.
     static void ofListening(Channel listening) {
-        shutdown(listening, true);
+        apply(listening, socket -> socket.shutdown(true, true));
     }
 
-    private static void shutdown(Channel channel, boolean alsoInput) {
+    private interface SystemCall {
+        void on(Socket socket) throws IOException;
+    }
+
+    private static void apply(Channel channel, SystemCall call) {
         if (!(channel instanceof UnixChannel unix) || !(unix.fd() instanceof Socket socket)) return;
         try {
-            socket.shutdown(alsoInput, true);
+            call.on(socket);
         } catch (IOException e) {
             // This node or the peer has already closed the socket.
             LOG.debug("socket shutdown failed channel={}", channel, e);

@@ -84,7 +84,7 @@ public final class StreamAttack implements FuzzTarget {
         var memory = MemoryBudget.standard();
         new ClientPortMemory(memory, counts.meter(), counts.refusals()).open(channel);
         var connection = new NettyConnection(
-                channel, outbox, new InFlightLimit(FROZEN_CLOCK, MemoryBudget.standard(), Tuning.STANDARD).newWindow());
+                channel, outbox, new InFlightLimit(FROZEN_CLOCK, MemoryBudget.standard(), Tuning.STANDARD).newWindow(), false);
         channel.pipeline().addLast(new ClientChannel(LIMITS, handler, clients, connection, outbox, counts));
         for (int at = 0; at < stream.length && channel.isOpen(); at += pieceBytes) {
             channel.writeInbound(Unpooled.copiedBuffer(stream, at, Math.min(pieceBytes, stream.length - at)));
