@@ -8,6 +8,7 @@ import io.trijet.cluster.config.NameServerSettings;
 import io.trijet.cluster.config.PublicAddress;
 import io.trijet.environment.Address;
 import io.trijet.protocol.Fields;
+import io.trijet.protocol.PullSysFlag;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.ClusterInfo;
@@ -138,6 +139,29 @@ final class OneAddressTest {
                 .isEqualTo(Long.toString(before + 1));
         cluster.pass(Duration.ofSeconds(2));
         assertThat(steppedDown).containsExactly(true);
+    }
+
+    /// The client ignores the end of a connection that it has left, so such a pull would outlast this node.
+    @Test
+    void no_pull_waits_on_a_connection_that_its_client_has_left() {
+        var client = producer(1, 0);
+        client.ask(
+                RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP,
+                Fields.NONE,
+                TestClient.bytes("{\"groupName\":\"g\"}"));
+        cluster.pass(Duration.ofSeconds(21));
+        var pull = ConsumerWorld.pull("g", "T", 0, 1, PullSysFlag.SUSPEND | PullSysFlag.SUBSCRIPTION, 15_000, "*", 1);
+        int waiting = client.send(RequestCode.PULL_MESSAGE, pull);
+        cluster.pass(Duration.ofSeconds(1));
+        assertThat(client.isAnswered(waiting)).isFalse();
+
+        assertThat(heartbeat(client)).isEqualTo(ResponseCode.GO_AWAY);
+        int late = client.send(RequestCode.PULL_MESSAGE, pull);
+        cluster.pass(Duration.ofMillis(50));
+
+        assertThat(client.answer(waiting).code()).isEqualTo(ResponseCode.PULL_NOT_FOUND);
+        assertThat(client.answer(late).code()).isEqualTo(ResponseCode.GO_AWAY);
+        assertThat(cluster.node(1).count(BrokerMetric.CLIENTS_MOVED)).isOne();
     }
 
     /// A second such answer would fail the request.

@@ -99,6 +99,11 @@ final class TestClient implements SimulatedConnection.Client {
         return ask(code, fields, Response.NO_BODY);
     }
 
+    /// Responds with success to a request of the node.
+    void respond(Frame push, MemorySegment body) {
+        connection.send(FrameCodec.encodeResponse(push, Response.ok(body)));
+    }
+
     void hangUp() {
         connection.hangUp();
     }

@@ -78,6 +78,7 @@ public enum BrokerMetric implements Metric {
     CLIENTS_SENT_AWAY(Unit.COUNT, "Requests redirected while the node drains."),
     CLIENTS_MOVED(Unit.COUNT, "Clients asked to reconnect through public-host to a better node."),
     CLIENTS_STRANDED(Unit.COUNT, "Connections through public-host closed: leader unreachable."),
+    CONSUMERS_RESTARTED(Unit.COUNT, "Consumers made to rebalance: stalled after reconnecting through public-host."),
     CHECKPOINTS(Unit.COUNT, "Checkpoints written."),
     REBUILDS(Unit.COUNT, "State rebuilds from a checkpoint."),
     DISK_USED_PERMILLE(Kind.GAUGE, Unit.COUNT, "Data disk usage in thousandths."),

@@ -49,6 +49,16 @@ public record Push(int code, boolean isOneWay, Fields fields, MemorySegment body
                 Response.NO_BODY);
     }
 
+    /// Creates request 307, which fetches a consumer's status. The client requires the field `clientId`, but does not
+    /// read it.
+    public static Push askRunningInfo(String group) {
+        return new Push(
+                RequestCode.GET_CONSUMER_RUNNING_INFO,
+                false,
+                Fields.of("consumerGroup", group, "clientId", "self", "jstackEnable", "false"),
+                Response.NO_BODY);
+    }
+
     /// Wraps a tool's request (307, 309) for relaying to the target client. The tool's signature is removed,
     /// because the client could replay it.
     public static Push relay(Command request, Fields fields, MemorySegment body) {

@@ -23,7 +23,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Sends requests to this node's remoting clients and receives the responses. A request goes only to a
-/// `Recipient`, so none can bypass `PushPermissions`.
+/// `Recipient`, so none can bypass `PushPermissions`. The exception is a request about a consumer group to a
+/// connection that has just been authorized to consume for that group.
 ///
 /// Owned by the shard's lane. The callback is called once: with the response, or with empty on a timeout.
 public final class ClientPushes {
@@ -104,14 +105,25 @@ public final class ClientPushes {
 
     /// Sends a one-way request.
     void sendOneWay(Recipient recipient, Push push) {
+        sendOneWayToSender(recipient.connection, push);
+    }
+
+    /// Sends a one-way request to a connection that need not be registered. It must reveal only what that connection
+    /// has sent.
+    void sendOneWayToSender(Connection connection, Push push) {
         assert push.isOneWay() : "push " + push.code() + " expects a response";
-        recipient.connection.push(FrameCodec.encodePush(push, ++lastOpaque));
+        connection.push(FrameCodec.encodePush(push, ++lastOpaque));
     }
 
     /// Sends a request. The response's bytes are valid only during `whenKnown`. Returns false without sending if
     /// too many requests are pending.
     boolean request(Recipient recipient, Push push, long timeoutNanos, Consumer<Optional<Response>> whenKnown) {
-        var connection = recipient.connection;
+        return requestOfSender(recipient.connection, push, timeoutNanos, whenKnown);
+    }
+
+    /// Sends a request like `request`, under the condition of `sendOneWayToSender`.
+    boolean requestOfSender(
+            Connection connection, Push push, long timeoutNanos, Consumer<Optional<Response>> whenKnown) {
         if (waiting.size() >= maxWaiting) return false;
         int opaque = ++lastOpaque;
         var frame = FrameCodec.encodePush(push, opaque);

@@ -30,20 +30,26 @@ import java.util.TreeMap;
 
 /// Handles queries for the members of consumer groups and for producers, on whichever node they registered.
 ///
-/// Owned by the first shard's lane; read-only.
+/// Owned by the first shard's lane.
 public final class ClientQueries implements Feature {
+    /// A member list that contains no real client.
+    private static final List<String> NOBODY = List.of("trijet-rebalance");
+
     private final ClientRegistry registry;
     private final ClusterClients known;
     private final Clock clock;
     private final RegistrationBarrier peers;
     private final BoundedResponses responses;
+    private final StalledConsumers stalled;
 
     public ClientQueries(
             Clock clock,
             ClientRegistry registry,
             ClusterClients known,
             RegistrationBarrier peers,
-            BoundedResponses responses) {
+            BoundedResponses responses,
+            StalledConsumers stalled) {
+        this.stalled = stalled;
         this.registry = registry;
         this.known = known;
         this.clock = clock;
@@ -67,7 +73,7 @@ public final class ClientQueries implements Feature {
     /// Responds with the client ids of a group's members. An unknown group is an error, because an empty list would
     /// make every member release its queues.
     private void ids(ConsumerRequest.ConsumerIds request, Exchange exchange) {
-        var ids = known.idsOf(request.group());
+        var ids = stalled.omits(exchange.connection(), request.group()) ? NOBODY : known.idsOf(request.group());
         if (ids.isEmpty()) {
             exchange.reject(ResponseCode.SYSTEM_ERROR, "no consumer of group " + request.group() + " is connected");
         } else {

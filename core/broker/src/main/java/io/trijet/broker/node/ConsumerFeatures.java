@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.node;
 
+import io.trijet.broker.group.StalledConsumers;
 import io.trijet.broker.group.AccountQueries;
 import io.trijet.broker.group.Assignments;
 import io.trijet.broker.group.ClientPushes;
@@ -150,6 +151,8 @@ final class ConsumerFeatures {
                 new SessionPushes(context, groups),
                 new PeerPushes(context, node.requests().forwarder(), level));
         node.clients().outbox().open(relay);
+        var stalled = new StalledConsumers(context, registry, memberships, pushes);
+        node.requests().newConnections().open(stalled);
         return List.of(
                 others,
                 new HeartbeatHandler(
@@ -171,7 +174,7 @@ final class ConsumerFeatures {
                                 state.changes(),
                                 level,
                                 context.config().settings().protocol())),
-                new ClientQueries(context.clock(), registry, known, peers, new BoundedResponses(context)));
+                new ClientQueries(context.clock(), registry, known, peers, new BoundedResponses(context), stalled));
     }
 
     private static ConsumerOffsets consumerOffsets(ShardServices services) {

@@ -21,6 +21,7 @@ import io.trijet.dispatch.route.ClientAddresses;
 import io.trijet.dispatch.route.ClientMoves;
 import io.trijet.dispatch.route.GrpcAddresses;
 import io.trijet.dispatch.route.KnownLeaders;
+import io.trijet.dispatch.route.NewConnections;
 import io.trijet.dispatch.route.RequestRouter;
 import io.trijet.dispatch.route.ShardSelector;
 import io.trijet.dispatch.route.StrandedClients;
@@ -80,6 +81,7 @@ public record NodeParts(
                 config.settings().detector().heartbeat());
         var site = new NodeSite(sources, detector, links, level, environment);
         var moves = new ClientMoves(config, leads, () -> detector.yields(config.self()), environment);
+        var newConnections = new NewConnections(config, environment.clock(), first);
         return new NodeParts(
                 config,
                 environment,
@@ -96,10 +98,12 @@ public record NodeParts(
                                 quotas,
                                 moves,
                                 new StrandedClients(config, leaders, environment),
+                                newConnections,
                                 new RequestFrames(environment),
                                 first),
                         quotas,
                         moves,
+                        newConnections,
                         new Forwarder(config, environment),
                         new RequestRoom(
                                 new PendingRequestLimit(

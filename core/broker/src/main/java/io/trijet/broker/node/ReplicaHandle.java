@@ -127,6 +127,11 @@ public final class ReplicaHandle implements ShardEndpoint {
     }
 
     @Override
+    public void clientMoved(Connection connection) {
+        post(() -> parts.features().forEach(feature -> feature.clientMoved(connection)));
+    }
+
+    @Override
     public void reached(NodeId member) {
         post(() -> replica.requests().reached(member));
     }

@@ -14,6 +14,7 @@ import io.trijet.shard.view.SummedGauges;
 import io.trijet.storage.index.QueueKey;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -62,6 +63,11 @@ final class LongPolls {
     void drain() {
         isDraining = true;
         wakeAll();
+    }
+
+    /// Responds to the pulls that wait on a connection.
+    void release(Connection connection) {
+        respondEmpty(waiting.takeOf(connection));
     }
 
     void park(PendingPull pulling, long deadlineNanos) {
@@ -124,8 +130,11 @@ final class LongPolls {
 
     /// Responds to a bounded number of expired pulls. If more have expired, the alarm fires again immediately.
     private void expire() {
-        for (var waiter : waiting.takeDue(clock.nanos(), maxAtOnce))
-            waiter.pull().exchange.guard(() -> answers.respondEmpty(waiter.pull()));
+        respondEmpty(waiting.takeDue(clock.nanos(), maxAtOnce));
+    }
+
+    private void respondEmpty(List<Waiting<QueueKey, PendingPull>> waiters) {
+        for (var waiter : waiters) waiter.pull().exchange.guard(() -> answers.respondEmpty(waiter.pull()));
         setAlarm();
     }
 

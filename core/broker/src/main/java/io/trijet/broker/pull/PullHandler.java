@@ -14,6 +14,7 @@ import io.trijet.dispatch.access.AccessControl;
 import io.trijet.dispatch.client.SharedMemberships;
 import io.trijet.environment.Clock;
 import io.trijet.environment.ColdReadException;
+import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryShare;
@@ -171,6 +172,11 @@ public final class PullHandler implements Feature {
         peers.drain();
         polls.drain();
         loading.drain();
+    }
+
+    @Override
+    public void clientMoved(Connection connection) {
+        polls.release(connection);
     }
 
     private void pull(Request.Pull pull, Exchange exchange) {

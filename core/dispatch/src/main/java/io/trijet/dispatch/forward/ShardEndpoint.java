@@ -27,6 +27,9 @@ public interface ShardEndpoint {
     /// leader. The shard may retain the request without copying.
     void givenBack(ArrivedRequest own, NodeId by);
 
+    /// Called when a client has been sent to another node. Responds to the pulls that wait on its old connection.
+    void clientMoved(Connection connection);
+
     /// Called when a member becomes reachable. Resumes the requests that wait to be forwarded to it.
     void reached(NodeId member);
 

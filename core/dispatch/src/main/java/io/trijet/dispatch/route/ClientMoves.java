@@ -24,6 +24,9 @@ import java.util.function.BooleanSupplier;
 /// request with `GO_AWAY` instead of executing it; Java clients from 5.3.2 on reconnect and repeat the request. They
 /// give up at a second such response, so a new connection is always served. A connection is tracked from its first
 /// heartbeat; tools send none and are never moved. See decision 87.
+///
+/// A client that has moved ignores the end of its old connection, so no pull may wait there: it would last until its
+/// timeout if this node died.
 public final class ClientMoves {
     /// The minimum age of a connection before its client is asked to reconnect to another node. The delay gives the
     /// load balancer time to stop sending clients back to this node.
@@ -34,7 +37,7 @@ public final class ClientMoves {
     static final long FORWARDING_NANOS = 20_000_000_000L;
 
     /// How long this node keeps a connection open after asking its client to reconnect. The client never closes the
-    /// old connection itself. The delay lets its long polls finish.
+    /// old connection itself. The delay lets its requests finish.
     static final long LINGER_NANOS = 45_000_000_000L;
 
     /// The producer group that every client registers, even one that only consumes.
@@ -91,11 +94,20 @@ public final class ClientMoves {
         if (known == null) return false;
         long now = environment.clock().nanos();
         long age = now - known.sinceNanos;
-        if (age < AVOIDED_NANOS) return false;
+        if (age < AVOIDED_NANOS) {
+            // This pull has raced with the move. The client repeats it on its new connection.
+            boolean isLate = known.hasLeft && isPull(frame);
+            if (isLate) connection.push(FrameCodec.encodeResponse(frame, GO_AWAY));
+            return isLate;
+        }
         boolean isDue = canMove(frame) && (isAvoided() || (age >= FORWARDING_NANOS && isDetour(frame, shard)));
         if (isDue) sendAway(frame, connection, new Known(now, known.isProducer, true));
         else if (known.hasLeft) connections.replace(connection, known, new Known(now, known.isProducer, false));
         return isDue;
+    }
+
+    private static boolean isPull(Frame frame) {
+        return frame.code() == RequestCode.PULL_MESSAGE || frame.code() == RequestCode.LITE_PULL_MESSAGE;
     }
 
     private static boolean canMove(Frame frame) {

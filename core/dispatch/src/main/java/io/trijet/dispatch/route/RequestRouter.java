@@ -52,6 +52,7 @@ public final class RequestRouter {
     private final Quotas quotas;
     private final ClientMoves moves;
     private final StrandedClients stranded;
+    private final NewConnections newConnections;
     private final Lane lane;
     private final RequestGuard guard;
     private final HalfMessageGate halfMessages = new HalfMessageGate();
@@ -66,6 +67,7 @@ public final class RequestRouter {
             Quotas quotas,
             ClientMoves moves,
             StrandedClients stranded,
+            NewConnections newConnections,
             RequestFrames frames,
             Lane lane) {
         this.addressing = addressing;
@@ -75,6 +77,7 @@ public final class RequestRouter {
         this.quotas = quotas;
         this.moves = moves;
         this.stranded = stranded;
+        this.newConnections = newConnections;
         this.frames = frames;
         this.lane = lane;
         guard = RequestGuard.outsideShards(lane);
@@ -124,7 +127,10 @@ public final class RequestRouter {
     }
 
     private void admit(Frame frame, Connection connection, int address) {
-        if (moves.sendsAway(frame, connection, address)) return;
+        if (moves.sendsAway(frame, connection, address)) {
+            for (var shard : shards) shard.clientMoved(connection);
+            return;
+        }
         var request = access.admit(frame, connection).orElse(null);
         if (request == null) return;
         var rejection = ReservedKeyValues.rejection(request.content());
@@ -142,6 +148,7 @@ public final class RequestRouter {
             case BROKER -> {
                 int shard = addressing.shardOf(request, address);
                 if (shard == address) stranded.onRequest(request, shard);
+                newConnections.onRequest(request, shard);
                 if (halfMessages.admit(request)) dispatchWithinQuotas(shard, request);
             }
             case NODE -> {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.feature;
 
+import io.trijet.environment.Connection;
 import io.trijet.replication.Leadership;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.view.NodeView;
@@ -26,6 +27,10 @@ public interface Feature {
     /// their connections would not end them: after `GO_AWAY` the Java client switches to a new connection, and
     /// ignores the closing of the old one.
     default void draining() {}
+
+    /// Called when a client has been sent to another node. The feature must respond to the long polls of that
+    /// connection now, for the same reason.
+    default void clientMoved(Connection connection) {}
 
     /// Called once a second after the shard has started.
     default void everySecond() {}

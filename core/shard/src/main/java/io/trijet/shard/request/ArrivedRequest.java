@@ -3,6 +3,7 @@ package io.trijet.shard.request;
 
 import io.trijet.environment.Address;
 import io.trijet.environment.Connection;
+import io.trijet.protocol.CloseDetection;
 import io.trijet.protocol.Command;
 import io.trijet.protocol.ConsumerRequest;
 import io.trijet.protocol.Fields;
@@ -17,6 +18,7 @@ import io.trijet.protocol.Request;
 import io.trijet.protocol.RequestEncoder;
 import io.trijet.protocol.RequestSignature;
 import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.Result;
 import io.trijet.protocol.ResultCodec;
 import io.trijet.protocol.name.Language;
@@ -226,9 +228,12 @@ public record ArrivedRequest(
     }
 
     /// Declines the request without executing it, so that it can be retried on another node. If a member forwarded
-    /// it, notifies that member; otherwise closes the client's connection.
+    /// it, notifies that member; otherwise closes the client's connection. A poll that would outlast the close
+    /// gets an error instead, after which its client pauses; the load balancer disconnects it meanwhile.
     public void giveBack(String why) {
         if (connection instanceof RemoteClientConnection member) member.giveBack();
+        else if (isPoll() && submission == null && CloseDetection.of(format) == CloseDetection.NONE)
+            reject(ResponseCode.SERVICE_NOT_AVAILABLE, why);
         else connection.close(why);
     }
 }

@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.group;
+
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.environment.Connection;
+import io.trijet.protocol.Push;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.MessageQueue;
+import io.trijet.protocol.body.PullActivity;
+import io.trijet.protocol.json.Json;
+import io.trijet.protocol.json.MalformedJsonException;
+import io.trijet.shard.ShardContext;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Makes one stalled push consumer send a heartbeat and new pulls, by a rebalance. Owned by the first shard's lane.
+///
+/// The consumer's own status must first confirm the stall. Then it is notified of a change in its group, and is omitted
+/// from the member list that it requests on this connection. It commits and gives up its queues, and takes them again
+/// at the next notification. It asks a random broker name for each topic, so it is notified until it has asked here.
+/// Other members see no change. See decision 131.
+final class PullRestart {
+    private static final Logger logger = LoggerFactory.getLogger(PullRestart.class);
+
+    /// The time in which the commits of all queues arrive, and the interval between notifications.
+    private static final long STEP_NANOS = 50_000_000L;
+    /// Longer than the second for which a consumer pauses after a failed pull, or while it is suspended.
+    private static final long QUIET_NANOS = 1_100_000_000L;
+
+    private static final long STATUS_TIMEOUT_NANOS = 3_000_000_000L;
+    /// The longest time for which a consumer is omitted. One with a fixed assignment never gives up its queues.
+    private static final long MAX_OMITTED_NANOS = 5_000_000_000L;
+    /// How often the consumer is notified to take its queues again, because a lock or an offset query may fail.
+    private static final int REJOIN_NOTIFICATIONS = 3;
+
+    private static final long REJOIN_INTERVAL_NANOS = 700_000_000L;
+
+    /// The slowest listener of an ordered consumer that is restarted. If a call outlasts a rebalance by a second, the
+    /// client neither gives up that queue nor pulls it for two minutes (RocketMQ: `removeUnnecessaryMessageQueue`).
+    private static final double MAX_ORDERED_LISTENER_MILLIS = 200;
+
+    /// The consumer of a group at a connection. `isRegistered` returns whether the connection has sent a heartbeat.
+    record Target(Connection connection, String group, BooleanSupplier isRegistered) {}
+
+    private enum Phase {
+        CONFIRMING,
+        /// The consumer is being notified, but has not requested the member list here yet.
+        NOTIFYING,
+        OMITTED,
+        REJOINING,
+        ENDED
+    }
+
+    private final ShardContext context;
+    private final ClientPushes pushes;
+    private final Target target;
+    private final Runnable whenEnded;
+    /// The queues that the consumer holds without pulling them.
+    private final Set<MessageQueue> silent = new HashSet<>();
+
+    private boolean needsHeartbeat;
+    private Phase phase = Phase.CONFIRMING;
+
+    private PullRestart(ShardContext context, ClientPushes pushes, Target target, Runnable whenEnded) {
+        this.context = context;
+        this.pushes = pushes;
+        this.target = target;
+        this.whenEnded = whenEnded;
+    }
+
+    /// Begins to examine a consumer. The caller then reports the sign that it has seen.
+    static PullRestart begin(ShardContext context, ClientPushes pushes, Target target, Runnable whenEnded) {
+        var restart = new PullRestart(context, pushes, target, whenEnded);
+        context.after(STEP_NANOS, () -> restart.askStatus(restart::onFirstStatus));
+        return restart;
+    }
+
+    /// Called for a pull that is rejected until the connection sends a heartbeat.
+    void unregistered() {
+        if (phase == Phase.CONFIRMING) needsHeartbeat = true;
+    }
+
+    /// Called for a commit of a queue that the connection has not pulled. Once the consumer has been omitted, such a
+    /// commit means that it has given up the queue.
+    void committedWithoutPull(MessageQueue queue) {
+        if (phase == Phase.CONFIRMING) silent.add(queue);
+        else if (phase == Phase.OMITTED) silent.remove(queue);
+    }
+
+    void pulled(MessageQueue queue) {
+        silent.remove(queue);
+    }
+
+    /// Returns whether a member list that is sent now must omit the consumer, and if so records that one has.
+    boolean omitsClient() {
+        if (!isOmitting() || !isStalled()) return false;
+        phase = Phase.OMITTED;
+        return true;
+    }
+
+    /// Ends the restart early. A consumer that may have given up queues is still told to take them again.
+    void stop() {
+        if (isOmitting()) rejoin(REJOIN_NOTIFICATIONS);
+        else if (phase == Phase.CONFIRMING) end();
+    }
+
+    private boolean isOmitting() {
+        return phase == Phase.NOTIFYING || phase == Phase.OMITTED;
+    }
+
+    private boolean isUnregistered() {
+        return needsHeartbeat && !target.isRegistered.getAsBoolean();
+    }
+
+    private boolean isStalled() {
+        return !silent.isEmpty() || isUnregistered();
+    }
+
+    /// Passes the consumer's status to `then`, or ends if it needs no restart, or cannot be restarted safely.
+    private void askStatus(Consumer<PullActivity> then) {
+        if (phase != Phase.CONFIRMING) return;
+        Consumer<Optional<Response>> whenKnown = response -> {
+            if (phase == Phase.CONFIRMING)
+                response.flatMap(PullRestart::activityOf)
+                        .filter(PullRestart::isRestartable)
+                        .ifPresentOrElse(then, this::end);
+        };
+        var push = Push.askRunningInfo(target.group);
+        if (!isStalled() || !pushes.requestOfSender(target.connection, push, STATUS_TIMEOUT_NANOS, whenKnown)) end();
+    }
+
+    private static Optional<PullActivity> activityOf(Response response) {
+        if (response.code() != ResponseCode.SUCCESS) return Optional.empty();
+        try {
+            return Optional.of(PullActivity.fromJson(Json.read(response.body())));
+        } catch (MalformedJsonException _) {
+            // A client that reports its status in another format is left alone.
+            return Optional.empty();
+        }
+    }
+
+    private static boolean isRestartable(PullActivity consumer) {
+        return consumer.isClusteringPush()
+                && (!consumer.isOrdered() || consumer.listenerMillis() <= MAX_ORDERED_LISTENER_MILLIS);
+    }
+
+    private void onFirstStatus(PullActivity first) {
+        if (isUnregistered()) {
+            omit();
+            return;
+        }
+        var before = new HashMap<>(first.lastPullMillis());
+        before.keySet().retainAll(silent);
+        context.after(QUIET_NANOS, () -> askStatus(second -> onSecondStatus(before, second)));
+    }
+
+    /// Keeps only the queues whose last pull is the same in both reports. A consumer whose cache is full postpones its
+    /// pulls, and each postponement counts as one.
+    private void onSecondStatus(Map<MessageQueue, Long> before, PullActivity second) {
+        silent.removeIf(queue -> !before.containsKey(queue)
+                || !before.get(queue).equals(second.lastPullMillis().get(queue)));
+        if (isStalled()) omit();
+        else end();
+    }
+
+    private void omit() {
+        phase = Phase.NOTIFYING;
+        context.meter().add(BrokerMetric.CONSUMERS_RESTARTED, 1);
+        logger.info(
+                "rebalancing a stalled consumer group={} remote={} lostPulls={} unregistered={}",
+                target.group,
+                target.connection.remote(),
+                silent.size(),
+                isUnregistered());
+        notifyUntilGivenUp(context.clock().nanos() + MAX_OMITTED_NANOS);
+    }
+
+    private void notifyUntilGivenUp(long deadlineNanos) {
+        if (!isOmitting()) return;
+        if (isStalled() && context.clock().nanos() - deadlineNanos < 0) {
+            notifyConsumer();
+            context.after(STEP_NANOS, () -> notifyUntilGivenUp(deadlineNanos));
+        } else {
+            rejoin(REJOIN_NOTIFICATIONS);
+        }
+    }
+
+    private void rejoin(int notificationCount) {
+        phase = Phase.REJOINING;
+        notifyConsumer();
+        if (notificationCount > 1) context.after(REJOIN_INTERVAL_NANOS, () -> rejoin(notificationCount - 1));
+        else end();
+    }
+
+    private void notifyConsumer() {
+        pushes.sendOneWayToSender(target.connection, Push.consumerIdsChanged(target.group));
+    }
+
+    private void end() {
+        phase = Phase.ENDED;
+        whenEnded.run();
+    }
+}

@@ -1,0 +1,272 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.NameServerSettings;
+import io.trijet.cluster.config.PublicAddress;
+import io.trijet.environment.MemoryShare;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.PullSysFlag;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.ConsumerRegistration;
+import io.trijet.protocol.body.Heartbeat;
+import io.trijet.protocol.body.NameList;
+import io.trijet.protocol.body.Subscription;
+import io.trijet.protocol.json.Json;
+import io.trijet.protocol.name.ClientVersion;
+import io.trijet.protocol.body.ConsumeFrom;
+import io.trijet.protocol.body.ConsumeType;
+import io.trijet.protocol.name.Language;
+import io.trijet.protocol.body.MessageModel;
+import io.trijet.replication.ReplicationMode;
+import io.trijet.replication.mode.ReplicationFactory;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Consumers that have reconnected through a load balancer, without noticing that their pulls were lost or without a
+/// heartbeat.
+final class StalledConsumersTest {
+    private static final String PUSH = "\"PROP_CONSUME_TYPE\":\"CONSUME_PASSIVELY\"";
+    private static final String ORDERED = PUSH + ",\"PROP_CONSUMEORDERLY\":\"true\"";
+
+    private final TestCluster cluster = new TestCluster(
+            ReplicationMode.RAFT,
+            3,
+            List.of("broker-a"),
+            settings -> settings.with(new NameServerSettings(
+                    false, "", Optional.of(new PublicAddress("mq.example.com", Optional.empty(), List.of(10_911))))));
+    private long statusCount;
+
+    @BeforeEach
+    void start() {
+        cluster.opener = ReplicationFactory::open;
+        cluster.start();
+        var client = connect();
+        client.sendMessage("T", "first");
+        client.ask(
+                RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP,
+                Fields.NONE,
+                TestClient.bytes("{\"groupName\":\"g\"}"));
+        cluster.pass(Duration.ofSeconds(3));
+    }
+
+    private TestClient connect() {
+        var client = new TestClient(cluster, cluster.node(1));
+        client.version = ClientVersion.number("4.9.8");
+        return client;
+    }
+
+    private TestClient registered() {
+        var client = connect();
+        register(client);
+        return client;
+    }
+
+    private static void register(TestClient client) {
+        var consumer = new ConsumerRegistration(
+                "g",
+                ConsumeType.CONSUME_PASSIVELY,
+                MessageModel.CLUSTERING,
+                ConsumeFrom.CONSUME_FROM_LAST_OFFSET,
+                List.of(Subscription.ofTags("T", "*", 1)));
+        var heartbeat = new Heartbeat("c1", List.of(), List.of(consumer), 0, false);
+        client.ask(RequestCode.HEART_BEAT, Fields.NONE, heartbeat.encode());
+    }
+
+    private static void commit(TestClient client) {
+        var fields = Fields.of("consumerGroup", "g", "topic", "T", "queueId", "0", "commitOffset", "1");
+        client.send(RequestCode.UPDATE_CONSUMER_OFFSET, fields, Response.NO_BODY, Frame.ONE_WAY);
+    }
+
+    private static int pull(TestClient client) {
+        var fields = ConsumerWorld.pull("g", "T", 0, 1, PullSysFlag.SUSPEND, 15_000, null, 1);
+        return client.send(RequestCode.PULL_MESSAGE, fields);
+    }
+
+    private static List<String> members(TestClient client) {
+        var list = client.ask(RequestCode.GET_CONSUMER_LIST_BY_GROUP, Fields.of("consumerGroup", "g"));
+        return NameList.fromJson("consumerIdList", Json.read(list.body())).names();
+    }
+
+    private static String status(String properties, long lastPullMillis, double listenerMillis) {
+        return """
+                {"mqTable":{{"brokerName":"broker-a","queueId":0,"topic":"T"}:{"lastPullTimestamp":%d}},\
+                "properties":{%s},"statusTable":{"T":{"consumeRT":%s}}}""".formatted(lastPullMillis, properties, listenerMillis);
+    }
+
+    /// Lets time pass while the client answers each query for its status, and returns the number of notifications.
+    private int run(TestClient client, long millis, LongFunction<String> nthStatus) {
+        int notificationCount = 0;
+        for (long passed = 0; passed < millis; passed += 10) {
+            cluster.pass(Duration.ofMillis(10));
+            for (var push : client.pushes) {
+                if (push.code() == RequestCode.NOTIFY_CONSUMER_IDS_CHANGED) notificationCount++;
+                else client.respond(push, TestClient.bytes(nthStatus.apply(++statusCount)));
+            }
+            client.pushes.clear();
+        }
+        return notificationCount;
+    }
+
+    private int runStalled(TestClient client, long millis) {
+        return run(client, millis, _ -> status(PUSH, 7, 1));
+    }
+
+    private long restartCount() {
+        return cluster.node(1).count(BrokerMetric.CONSUMERS_RESTARTED);
+    }
+
+    @Test
+    void a_consumer_with_lost_pulls_is_omitted_until_it_gives_up_its_queues_and_is_then_notified_again() {
+        var other = registered();
+        var client = connect();
+        commit(client);
+
+        assertThat(runStalled(client, 1500)).isGreaterThan(1);
+        assertThat(members(client)).isNotEmpty().doesNotContain("c1");
+        assertThat(members(other)).containsExactly("c1");
+        assertThat(members(client)).as("the query for another topic").doesNotContain("c1");
+        commit(client);
+
+        assertThat(members(client)).containsExactly("c1");
+        assertThat(runStalled(client, 3000)).isBetween(3, 4);
+        assertThat(runStalled(client, 3000)).isZero();
+        assertThat(restartCount()).isOne();
+    }
+
+    @Test
+    void a_periodic_commit_before_the_consumer_has_been_omitted_does_not_end_the_restart() {
+        registered();
+        var client = connect();
+        commit(client);
+        runStalled(client, 1500);
+
+        commit(client);
+
+        assertThat(members(client)).doesNotContain("c1");
+    }
+
+    @Test
+    void a_consumer_that_keeps_its_queues_is_listed_again_in_the_end() {
+        registered();
+        var client = connect();
+        commit(client);
+        runStalled(client, 1500);
+        assertThat(members(client)).doesNotContain("c1");
+
+        runStalled(client, 5000);
+
+        assertThat(members(client)).containsExactly("c1");
+    }
+
+    @Test
+    void a_consumer_whose_pulls_are_rejected_is_omitted_until_it_sends_a_heartbeat() {
+        var client = connect();
+        assertThat(client.await(pull(client)).code()).isEqualTo(ResponseCode.SUBSCRIPTION_NOT_EXIST);
+
+        assertThat(runStalled(client, 200)).isPositive();
+        assertThat(members(client)).doesNotContain("c1");
+        register(client);
+
+        assertThat(members(client)).containsExactly("c1");
+    }
+
+    @Test
+    void a_consumer_that_pulls_is_never_asked() {
+        registered();
+        var client = connect();
+        pull(client);
+        commit(client);
+
+        assertThat(runStalled(client, 3000)).isZero();
+        assertThat(statusCount).isZero();
+    }
+
+    @Test
+    void a_consumer_that_pulls_again_after_its_pause_is_left_alone() {
+        registered();
+        var client = connect();
+        commit(client);
+        runStalled(client, 1000);
+
+        pull(client);
+
+        assertThat(runStalled(client, 3000)).isZero();
+    }
+
+    @Test
+    void a_consumer_that_postpones_its_pulls_because_its_cache_is_full_is_left_alone() {
+        var client = connect();
+        commit(client);
+
+        assertThat(run(client, 3000, nth -> status(PUSH, nth, 1))).isZero();
+        assertThat(statusCount).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"200, 1", "201, 0"})
+    void an_ordered_consumer_is_restarted_only_if_its_listener_is_quick(double listenerMillis, long restarts) {
+        var client = connect();
+        commit(client);
+
+        run(client, 3000, _ -> status(ORDERED, 7, listenerMillis));
+
+        assertThat(restartCount()).isEqualTo(restarts);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"PROP_CONSUME_TYPE\":\"CONSUME_ACTIVELY\"", PUSH + ",\"messageModel\":\"BROADCASTING\"", "]"})
+    void other_kinds_of_consumer_and_malformed_reports_are_left_alone(String properties) {
+        var client = connect();
+        commit(client);
+
+        assertThat(run(client, 3000, _ -> status(properties, 7, 1))).isZero();
+        assertThat(statusCount).isOne();
+    }
+
+    @Test
+    void a_connection_is_watched_only_while_pulls_may_be_lost_and_then_holds_no_memory() {
+        var client = connect();
+        var memory = cluster.node(1).broker().parts().environment().memory();
+        long before = memory.usedBytes(MemoryShare.CLIENTS);
+        commit(client);
+        cluster.pass(Duration.ofSeconds(1));
+        assertThat(memory.usedBytes(MemoryShare.CLIENTS)).isGreaterThan(before);
+        cluster.pass(Duration.ofSeconds(30));
+        client.pushes.clear();
+
+        commit(client);
+        runStalled(client, 3000);
+
+        assertThat(statusCount).isZero();
+        assertThat(memory.usedBytes(MemoryShare.CLIENTS)).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"GO, true", "CPP, true", "JAVA, false"})
+    void a_draining_node_gives_an_error_to_the_pulls_of_clients_that_would_overlook_a_close(
+            Language language, boolean isAnswered) {
+        var client = registered();
+        client.language = language;
+        cluster.node(1).broker().drain(() -> {});
+        cluster.pass(Duration.ofSeconds(2));
+
+        int pull = pull(client);
+        cluster.pass(Duration.ofMillis(100));
+
+        assertThat(client.isAnswered(pull)).isEqualTo(isAnswered);
+        assertThat(client.isClosed).isNotEqualTo(isAnswered);
+    }
+}
