@@ -13,16 +13,16 @@ import io.trijet.protocol.PullSysFlag;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.ConsumeFrom;
+import io.trijet.protocol.body.ConsumeType;
 import io.trijet.protocol.body.ConsumerRegistration;
 import io.trijet.protocol.body.Heartbeat;
+import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.NameList;
 import io.trijet.protocol.body.Subscription;
 import io.trijet.protocol.json.Json;
 import io.trijet.protocol.name.ClientVersion;
-import io.trijet.protocol.body.ConsumeFrom;
-import io.trijet.protocol.body.ConsumeType;
 import io.trijet.protocol.name.Language;
-import io.trijet.protocol.body.MessageModel;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.mode.ReplicationFactory;
 import java.time.Duration;
@@ -227,7 +227,8 @@ final class StalledConsumersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"\"PROP_CONSUME_TYPE\":\"CONSUME_ACTIVELY\"", PUSH + ",\"messageModel\":\"BROADCASTING\"", "]"})
+    @ValueSource(
+            strings = {"\"PROP_CONSUME_TYPE\":\"CONSUME_ACTIVELY\"", PUSH + ",\"messageModel\":\"BROADCASTING\"", "]"})
     void other_kinds_of_consumer_and_malformed_reports_are_left_alone(String properties) {
         var client = connect();
         commit(client);

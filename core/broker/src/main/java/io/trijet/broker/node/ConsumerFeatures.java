@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.node;
 
-import io.trijet.broker.group.StalledConsumers;
 import io.trijet.broker.group.AccountQueries;
 import io.trijet.broker.group.Assignments;
 import io.trijet.broker.group.ClientPushes;
@@ -28,6 +27,7 @@ import io.trijet.broker.group.ResetHandler;
 import io.trijet.broker.group.ResetPushes;
 import io.trijet.broker.group.SessionPushes;
 import io.trijet.broker.group.StaleOffsets;
+import io.trijet.broker.group.StalledConsumers;
 import io.trijet.broker.group.UnregisteredOwners;
 import io.trijet.broker.pop.AckHandler;
 import io.trijet.broker.pop.PopHandler;
