@@ -25,7 +25,8 @@ public final class ForwardedMessageAttack implements FuzzTarget {
         var frame = switch (envelope) {
             case ForwardedMessage.Request request -> request.frame();
             case ForwardedMessage.Answer answer -> answer.frame();
-            case ForwardedMessage.Closed _, ForwardedMessage.GivenBack _ -> MemorySegment.ofArray(new byte[0]);
+            case ForwardedMessage.Closed _, ForwardedMessage.GivenBack _, ForwardedMessage.Cancelled _ ->
+                MemorySegment.ofArray(new byte[0]);
         };
         var head = envelope.head();
         var bytes = MemorySegment.ofArray(new byte[Math.toIntExact(head.byteSize() + frame.byteSize())]);
@@ -41,7 +42,8 @@ public final class ForwardedMessageAttack implements FuzzTarget {
                         new ForwardedMessage.Request(1, 2, 0, 3000, new Address("10.0.0.1", 40_000), frame),
                         new ForwardedMessage.Answer(1, 2, frame),
                         new ForwardedMessage.Closed(1, 2),
-                        new ForwardedMessage.GivenBack(1, 2))
+                        new ForwardedMessage.GivenBack(1, 2),
+                        new ForwardedMessage.Cancelled(1, 2))
                 .map(ForwardedMessageAttack::joined)
                 .toList();
     }
