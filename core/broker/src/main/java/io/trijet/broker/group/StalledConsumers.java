@@ -60,9 +60,10 @@ public final class StalledConsumers implements NewConnections.Observer {
         var key = new GroupQueue(pull.group(), queue);
         if (!remembers(watch, key)) return;
         watch.isPulled.put(key, true);
+        var restart = watch.restarts.get(pull.group());
+        if (restart != null) restart.pulled(queue);
         if (registry.client(from.connection()) == null && lacksSubscription(pull))
             restartOf(watch, from, pull.group()).unregistered();
-        else if (watch.restarts.get(pull.group()) instanceof PullRestart restart) restart.pulled(queue);
     }
 
     @Override

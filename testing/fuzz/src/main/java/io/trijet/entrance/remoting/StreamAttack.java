@@ -83,8 +83,8 @@ public final class StreamAttack implements FuzzTarget {
         var clients = new ClientChannels(channel.eventLoop(), shortTurns(channel.eventLoop()), FROZEN_CLOCK);
         var memory = MemoryBudget.standard();
         new ClientPortMemory(memory, counts.meter(), counts.refusals()).open(channel);
-        var connection = new NettyConnection(
-                channel, outbox, new InFlightLimit(FROZEN_CLOCK, MemoryBudget.standard(), Tuning.STANDARD).newWindow(), false);
+        var window = new InFlightLimit(FROZEN_CLOCK, MemoryBudget.standard(), Tuning.STANDARD).newWindow();
+        var connection = new NettyConnection(channel, outbox, window, false);
         channel.pipeline().addLast(new ClientChannel(LIMITS, handler, clients, connection, outbox, counts));
         for (int at = 0; at < stream.length && channel.isOpen(); at += pieceBytes) {
             channel.writeInbound(Unpooled.copiedBuffer(stream, at, Math.min(pieceBytes, stream.length - at)));
