@@ -41,7 +41,7 @@ final class IsolatedLeaderTest {
 
         assertThat(askWhileIsolated(RequestCode.LOCK_BATCH_MQ, Fields.NONE, lock.encode()))
                 .isEmpty();
-        assertThat(line.closedBecause()).contains("leadership was lost");
+        assertThat(line.closedBecause()).contains("no leader was found");
     }
 
     @Test

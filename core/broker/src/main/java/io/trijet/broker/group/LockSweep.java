@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-/// The leader's pass over all queue locks: logs the ages of overdue locks for the next leader, and deletes abandoned
-/// ones. Owned by the shard's lane.
+/// The leader's pass over all queue locks: logs the ages of overdue locks for the next leader, announces those that
+/// have expired, and deletes abandoned ones. Owned by the shard's lane.
 ///
 /// A lock that is renewed in time costs no record. An overdue lock is logged once, and the lock clock with each pass
 /// until that lock has expired.
@@ -36,9 +36,13 @@ final class LockSweep {
     private final ShardContext context;
     private final QueueLocks.Parts parts;
     private final LockAges ages;
-    private final LockWaiters waiters;
     private final BiConsumer<String, List<QueueKey>> release;
+    private final LockWaiters waiters;
     private boolean isRunning;
+    /// The lock clock at the start of this pass, and of the last one that this leader has completed.
+    private long beganMillis;
+
+    private long announcedMillis;
     /// Whether this pass has seen a lock that a new leader would take for unexpired, unless the clock is logged.
     private boolean isClockDue;
 
@@ -55,10 +59,17 @@ final class LockSweep {
         this.release = release;
     }
 
+    /// Makes the next pass announce all expired locks, because the last leader may not have.
+    void onLeadership() {
+        beganMillis = Long.MIN_VALUE;
+        announcedMillis = Long.MIN_VALUE;
+    }
+
     /// Begins a pass, unless one is running.
     void begin() {
         if (isRunning) return;
         isClockDue = false;
+        beganMillis = ages.nowMillis();
         step(table().rows());
     }
 
@@ -78,6 +89,7 @@ final class LockSweep {
             propose(new StateChange.LockClockSet(ages.nowMillis(), table().countedFromMillis()));
         aged.forEach((alike, queues) -> propose(new StateChange.QueuesLocked(alike.group, alike.lock, queues)));
         if (isRunning) context.lane().yieldThen(() -> step(rows));
+        else announcedMillis = beganMillis;
     }
 
     private void examine(LockKey key, Map<String, List<QueueKey>> abandoned, Map<Alike, List<QueueKey>> aged) {
@@ -86,21 +98,16 @@ final class LockSweep {
         if (lock == null) return;
         var age = ages.observe(key, lock);
         long now = ages.nowMillis();
+        long expiry = ages.expiryMillis(key, lock);
+        if (announcedMillis < expiry && expiry <= beganMillis) waiters.onFree(key);
         if (now - age.renewedMillis() >= ABANDONED_MILLIS) {
             abandoned.computeIfAbsent(key.group(), _ -> new ArrayList<>()).add(key.queue());
         } else if (mayLogAges() && (lock.age() != null || LockRule.isOverdue(age, now))) {
-            boolean hasTimeLeft = table().clockMillis() < ages.expiryMillis(key, lock);
-            isClockDue |= hasTimeLeft;
-            if (hasTimeLeft && age.isOwnerAbsent() && notifiesChanges(key.group())) waiters.addGroup(key);
+            isClockDue |= table().clockMillis() < expiry;
             if (table().ageOf(lock).filter(age::equals).isPresent()) return;
             var alike = new Alike(key.group(), new QueueLock(lock.owner(), lock.mayOverrun(), age));
             aged.computeIfAbsent(alike, _ -> new ArrayList<>()).add(key.queue());
         }
-    }
-
-    private boolean notifiesChanges(String name) {
-        var group = parts.catalog().get().group(name);
-        return group != null && group.notifiesChanges();
     }
 
     /// Returns false while nothing can be committed, because the owner could then not renew a lock with a logged age.

@@ -16,7 +16,8 @@ import java.util.function.Predicate;
 /// The client that was last refused each lock. It is told to rebalance when the lock becomes free, because Java clients
 /// before 5.0, Go and C++ ask again only at their next rebalance, up to 20 s later. Owned by the shard's lane.
 ///
-/// A leader does not know whom its predecessor refused, so the whole group waits for a lock whose owner has gone.
+/// A new leader does not know whom its predecessor has refused. It tells the whole group, until every waiting client
+/// has had the time to ask again.
 final class LockWaiters {
     /// The maximum number of locks with a waiter. Beyond it the oldest waiter is dropped, and asks again by itself.
     static final Tunable MAX_WAITING = new Tunable("LockWaiters.MAX_WAITING", 4096, 64);
@@ -24,45 +25,42 @@ final class LockWaiters {
     /// How long notifications are collected. A client releases its queues one at a time.
     private static final long COLLECT_NANOS = 50_000_000L;
 
-    /// `client` is empty if any member of the group may be waiting.
+    private static final long REBALANCE_NANOS = 25_000_000_000L;
+
+    /// A client to notify; empty for all members of the group.
     private record Waiter(String group, Optional<String> client) {}
 
     private final ShardContext context;
     private final ClientOutbox outbox;
-    private final Predicate<LockKey> isFree;
-    private final Map<LockKey, Optional<String>> waiting = new LinkedHashMap<>();
+    private final Predicate<String> wantsNotice;
+    private final Map<LockKey, String> waiting = new LinkedHashMap<>();
     private final Set<Waiter> due = new LinkedHashSet<>();
+    private long ledFromNanos;
 
-    LockWaiters(ShardContext context, ClientOutbox outbox, Predicate<LockKey> isFree) {
+    /// Creates the table. `wantsNotice` tests whether a group wants its members to be notified.
+    LockWaiters(ShardContext context, ClientOutbox outbox, Predicate<String> wantsNotice) {
         this.context = context;
         this.outbox = outbox;
-        this.isFree = isFree;
+        this.wantsNotice = wantsNotice;
     }
 
     void add(LockKey key, String client) {
         waiting.remove(key);
-        waiting.put(key, Optional.of(client));
+        waiting.put(key, client);
         if (waiting.size() > context.tuned(MAX_WAITING))
             waiting.remove(waiting.keySet().iterator().next());
     }
 
-    /// Lets the lock's whole group wait for it, unless a refused client is known or would be displaced.
-    void addGroup(LockKey key) {
-        if (waiting.size() < context.tuned(MAX_WAITING)) waiting.putIfAbsent(key, Optional.empty());
-    }
-
-    void clear() {
+    void onLeadership() {
         waiting.clear();
+        ledFromNanos = context.clock().nanos();
     }
 
-    /// Notifies the waiters of locks that have expired or were deleted.
-    void notifyFreed() {
-        waiting.keySet().stream().filter(isFree).toList().forEach(this::released);
-    }
-
-    void released(LockKey key) {
-        var client = waiting.remove(key);
-        if (client == null) return;
+    /// Notifies the waiter of a lock that was released or has expired.
+    void onFree(LockKey key) {
+        var client = Optional.ofNullable(waiting.remove(key));
+        boolean mayBeWanted = client.isPresent() || context.clock().nanos() - ledFromNanos < REBALANCE_NANOS;
+        if (!mayBeWanted || !wantsNotice.test(key.group())) return;
         if (due.isEmpty()) context.after(COLLECT_NANOS, this::notifyDue);
         due.add(new Waiter(key.group(), client));
     }

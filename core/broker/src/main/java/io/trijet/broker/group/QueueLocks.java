@@ -81,7 +81,7 @@ public final class QueueLocks implements Feature {
         this.ages = ages;
         machine = parts.machine;
         leadership = parts.leadership;
-        waiters = new LockWaiters(context, outbox, this::isFree);
+        waiters = new LockWaiters(context, outbox, this::notifiesChanges);
         sweep = new LockSweep(context, parts, ages, waiters, this::release);
     }
 
@@ -98,7 +98,8 @@ public final class QueueLocks implements Feature {
     @Override
     public void leadership(Leadership leadership) {
         ages.onLeadership();
-        waiters.clear();
+        waiters.onLeadership();
+        sweep.onLeadership();
         uncommitted.clear();
         inheritedEnd = parts.log.end();
     }
@@ -111,9 +112,7 @@ public final class QueueLocks implements Feature {
     @Override
     public void everySecond() {
         ages.watchForOutage();
-        if (!leadership.isHere()) return;
-        sweep.begin();
-        waiters.notifyFreed();
+        if (leadership.isHere()) sweep.begin();
     }
 
     private void lock(ConsumerRequest.LockQueues request, Exchange exchange) {
@@ -125,8 +124,17 @@ public final class QueueLocks implements Feature {
             return;
         }
         parts.replication.confirmLead(
-                () -> exchange.guard(() -> lockHere(requested, exchange)),
-                () -> exchange.abandon("leadership was lost before queues were locked"));
+                () -> exchange.guard(() -> lockHere(requested, exchange)), () -> passOn(requested, exchange));
+    }
+
+    /// Passes a request to the next leader, because its client may not ask again for 20 s.
+    private void passOn(QueueLockRequest requested, Exchange exchange) {
+        // This node learns of the loss of its leadership within the current task.
+        context.lane().post(() -> {
+            if (exchange.isAnswered()) return;
+            if (leadership.isHere()) exchange.abandon("leadership was lost while queues were being locked");
+            else exchange.reroute(requested.encode());
+        });
     }
 
     private static Optional<String> fault(QueueLockRequest requested) {
@@ -139,11 +147,10 @@ public final class QueueLocks implements Feature {
     /// Locks the queues. Called once leadership is confirmed, so no other node can have granted them.
     private void lockHere(QueueLockRequest requested, Exchange exchange) {
         if (!leadership.isHere()) {
-            exchange.abandon("leadership is being transferred");
+            passOn(requested, exchange);
             return;
         }
-        var group = parts.catalog.get().group(requested.group());
-        if (group == null) {
+        if (parts.catalog.get().group(requested.group()) == null) {
             exchange.reject(ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "group does not exist: " + requested.group());
             return;
         }
@@ -153,14 +160,14 @@ public final class QueueLocks implements Feature {
         var wanted = new ArrayList<MessageQueue>();
         for (var queue : new LinkedHashSet<>(requested.queues())) {
             if (!exists(queue)) continue;
-            var key = sharedKey(group.name(), queue);
+            var key = sharedKey(requested.group(), queue);
             var lock = lockOf(key);
             if (lock != null && lock.owner().equals(granted.owner())) {
                 ages.renew(key);
                 // A lock that is logged as overdue is not equal, and so is logged again before it is granted.
                 (lock.equals(granted) && isSafe(key) ? held : wanted).add(queue);
             } else if (isFree(key)) wanted.add(queue);
-            else if (group.notifiesChanges()) waiters.add(key, granted.owner());
+            else waiters.add(key, granted.owner());
         }
         if (parts.appender.isStalled()) {
             // Propose nothing: proposals outlive their responses, so a retrying client would pile them up.
@@ -168,7 +175,7 @@ public final class QueueLocks implements Feature {
             return;
         }
         var taken = withinLimits(requested, wanted);
-        if (!taken.isEmpty()) take(group.name(), granted, held, taken, exchange);
+        if (!taken.isEmpty()) take(requested, granted, held, taken, exchange);
         else if (wanted.isEmpty() || !held.isEmpty()) exchange.answer(locked(held));
         else exchange.reject(ResponseCode.SYSTEM_BUSY, reject());
     }
@@ -201,13 +208,18 @@ public final class QueueLocks implements Feature {
     }
 
     private void take(
-            String group, QueueLock lock, List<MessageQueue> held, List<MessageQueue> wanted, Exchange exchange) {
+            QueueLockRequest requested,
+            QueueLock lock,
+            List<MessageQueue> held,
+            List<MessageQueue> wanted,
+            Exchange exchange) {
+        var group = requested.group();
         var before = machine.state();
         var change = new StateChange.QueuesLocked(
                 group, lock, wanted.stream().map(QueueLocks::key).toList());
         long proposal = ++proposals;
         boolean proposed =
-                machine.propose(change, outcome -> onLockOutcome(outcome, group, held, wanted, proposal, exchange));
+                machine.propose(change, outcome -> onLockOutcome(outcome, requested, held, wanted, proposal, exchange));
         assert proposed : "a leader proposes";
         for (var queue : wanted) {
             var key = sharedKey(group, queue);
@@ -221,14 +233,14 @@ public final class QueueLocks implements Feature {
 
     private void onLockOutcome(
             AppendOutcome outcome,
-            String group,
+            QueueLockRequest requested,
             List<MessageQueue> held,
             List<MessageQueue> wanted,
             long proposal,
             Exchange exchange) {
         switch (outcome) {
             case SAFE -> {
-                for (var queue : wanted) uncommitted.remove(new LockKey(group, key(queue)), proposal);
+                for (var queue : wanted) uncommitted.remove(new LockKey(requested.group(), key(queue)), proposal);
                 var all = new ArrayList<>(held);
                 all.addAll(wanted);
                 if (!exchange.isAnswered()) exchange.answer(locked(all));
@@ -237,9 +249,7 @@ public final class QueueLocks implements Feature {
                 context.meter().add(BrokerMetric.LOCKS_UNSAFE, 1);
                 if (!exchange.isAnswered()) exchange.answer(locked(held));
             }
-            case UNKNOWN -> {
-                if (!exchange.isAnswered()) exchange.abandon("leadership was lost while queues were being locked");
-            }
+            case UNKNOWN -> passOn(requested, exchange);
         }
     }
 
@@ -298,7 +308,7 @@ public final class QueueLocks implements Feature {
             var key = new LockKey(group, queue);
             ages.forget(key);
             uncommitted.remove(key);
-            waiters.released(key);
+            waiters.onFree(key);
         }
     }
 
@@ -306,6 +316,11 @@ public final class QueueLocks implements Feature {
     public boolean isConsumedInOrder(String group) {
         for (var queue : machine.state().lockedQueues(group)) if (!isFree(new LockKey(group, queue))) return true;
         return false;
+    }
+
+    private boolean notifiesChanges(String group) {
+        var config = parts.catalog.get().group(group);
+        return config != null && config.notifiesChanges();
     }
 
     private boolean exists(MessageQueue queue) {
@@ -335,8 +350,11 @@ public final class QueueLocks implements Feature {
 
     /// Returns a key that shares the catalog's name strings, so that its size does not depend on name length.
     private LockKey sharedKey(String group, MessageQueue queue) {
+        var known = parts.catalog.get().group(group);
         var topic = parts.topics.find(queue.topic());
-        return new LockKey(group, topic == null ? key(queue) : new QueueKey(topic.name(), queue.queueId()));
+        return new LockKey(
+                known == null ? group : known.name(),
+                topic == null ? key(queue) : new QueueKey(topic.name(), queue.queueId()));
     }
 
     private static QueueKey key(MessageQueue queue) {

@@ -63,6 +63,24 @@ final class LockReleaseTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_renewal_that_meets_a_transfer_is_granted_by_the_next_leader(boolean isAtLeader) {
+        var next = world.follower(1);
+        var owner = owner(isAtLeader);
+        for (int micros = 0; micros < 1000; micros += 50) {
+            var first = world.nodes.leader();
+            int renewal = owner.postLock();
+            world.nodes.world.runFor(micros * 1000L);
+            world.transferTo(next);
+
+            assertThat(owner.isGranted(renewal)).isTrue();
+            world.passSeconds(1);
+            world.transferTo(first);
+            world.passSeconds(1);
+        }
+    }
+
     @Test
     void an_unlock_that_dies_with_the_leader_is_repeated() {
         var owner = owner(false);
@@ -81,6 +99,21 @@ final class LockReleaseTest {
         var owner = owner(false);
         var next = world.join("next", world.follower(1));
         assertThat(next.lock()).isFalse();
+        world.passSeconds(1);
+        long before = next.notifications();
+
+        owner.postUnlock();
+        world.nodes.world.runFor(100 * MILLI);
+
+        assertThat(next.notifications()).isEqualTo(before + 1);
+    }
+
+    @Test
+    void a_client_that_the_previous_leader_refused_is_told_of_the_unlock() {
+        var owner = owner(false);
+        var next = world.join("next", world.follower(1));
+        assertThat(next.lock()).isFalse();
+        world.transferTo(world.follower(0));
         world.passSeconds(1);
         long before = next.notifications();
 

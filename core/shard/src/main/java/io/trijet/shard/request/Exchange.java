@@ -9,6 +9,7 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.Result;
 import io.trijet.shard.append.AppendOutcome;
 import io.trijet.storage.Log.LogView;
+import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -137,7 +138,12 @@ public final class Exchange {
     /// Routes the request again as if it had just arrived, because the node that may serve it has changed. Only for
     /// requests that need no body, and that were not executed or are repeatable.
     public void reroute() {
-        if (markAnswered()) resubmit.accept(request.withBody(Response.NO_BODY));
+        reroute(Response.NO_BODY);
+    }
+
+    /// Routes the request again like `reroute()`, with a body that replaces the one it arrived with.
+    public void reroute(MemorySegment body) {
+        if (markAnswered()) resubmit.accept(request.withBody(body));
         isComplete = true;
     }
 
