@@ -18,9 +18,6 @@ import java.util.stream.Stream;
 /// time. Every message must reach each consumer group within 10 s of a fault, and otherwise within 3 s. See decision
 /// 133.
 final class EverydayScenario {
-    static final long PLANNED_LIMIT_NANOS = 3 * RunPlan.SECOND;
-    private static final long FAULT_LIMIT_NANOS = 10 * RunPlan.SECOND;
-
     /// The only settings that differ from the defaults. They let a run begin with logs that retention has cut, and
     /// keep several minutes of its traffic.
     static final long SEGMENT_BYTES = 256 << 10;
@@ -136,16 +133,12 @@ final class EverydayScenario {
     }
 
     private void undergo(EverydayEvent event) {
-        if (!event.isPlanned()) limit(FAULT_LIMIT_NANOS);
+        for (var group : groups) group.checks.hasFault(!event.isPlanned());
         actions.perform(event);
         stage.awaitHealthy();
         stage.pass(event.isPlanned() ? stage.chance.nextLong(4_000, 10_000) : AFTERMATH_MILLIS);
         awaitDeliveries();
-        limit(PLANNED_LIMIT_NANOS);
-    }
-
-    private void limit(long nanos) {
-        for (var group : groups) group.checks.delays.limit(nanos);
+        for (var group : groups) group.checks.hasFault(false);
     }
 
     private void sent(String id, QueueId queue) {

@@ -12,7 +12,11 @@ import java.util.function.Consumer;
 
 /// The checks to which the processes of one `EverydayGroup` report. Owned by the simulator's thread.
 final class GroupChecks {
+    private static final long PLANNED_LIMIT_NANOS = 3 * RunPlan.SECOND;
+    private static final long FAULT_LIMIT_NANOS = 10 * RunPlan.SECOND;
     private static final String FIRST_ATTEMPT = "a message that nobody received keeps its first attempt";
+
+    private static final String NO_BROKEN_CALL = "a planned action breaks no receive";
 
     final String group;
     final boolean isOrdered;
@@ -23,22 +27,35 @@ final class GroupChecks {
     /// The messages that have reached a process, or may have.
     private final Set<String> handedOut = new HashSet<>();
 
+    private boolean hasFault;
+
     GroupChecks(World world, String group, boolean isOrdered, Consumer<Violation> violated) {
         this.world = world;
         this.group = group;
         this.isOrdered = isOrdered;
         this.violated = violated;
-        delays = new MessageDelays(group, EverydayScenario.PLANNED_LIMIT_NANOS);
+        delays = new MessageDelays(group, PLANNED_LIMIT_NANOS);
         order = new OrderedConsumption(group, violated);
+    }
+
+    /// Sets whether a fault or its aftermath is under way.
+    void hasFault(boolean fault) {
+        hasFault = fault;
+        delays.limit(fault ? FAULT_LIMIT_NANOS : PLANNED_LIMIT_NANOS);
+    }
+
+    /// Called when a version 5 client's receive has ended without a response.
+    void receiveBroke(String process) {
+        if (!hasFault) report(NO_BROKEN_CALL, process + " got no response");
     }
 
     /// Called when a version 5 client has received a message.
     void received(String process, String id, int attempt) {
-        if (handedOut.add(id) && attempt > 1)
-            violated.accept(new Violation(
-                    FIRST_ATTEMPT,
-                    "group " + group + ": " + process + " received " + id + " as attempt " + attempt + " at "
-                            + world.nanos() / RunPlan.MILLI + " ms"));
+        if (handedOut.add(id) && attempt > 1) report(FIRST_ATTEMPT, process + " received " + id + " as attempt " + attempt);
+    }
+
+    private void report(String check, String what) {
+        violated.accept(new Violation(check, "group " + group + ": " + what + " at " + world.nanos() / RunPlan.MILLI + " ms"));
     }
 
     /// Records that no broker can know whether the message has reached a process.

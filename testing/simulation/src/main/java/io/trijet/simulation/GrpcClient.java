@@ -183,12 +183,12 @@ final class GrpcClient {
     /// Returns the connection for the next call, or empty if no node is reachable.
     Optional<GrpcLine> connection() {
         boolean staysConnected = sdk != Sdk.RUST || balancer.isPresent();
-        if (staysConnected && usual != null && usual.isOpen()) return Optional.of(usual);
+        if (staysConnected && usual != null && usual.takesCalls()) return Optional.of(usual);
         var line = balancer.isPresent()
                 ? newConnection()
                 : anyNode()
                         .map(member -> byNode.compute(
-                                member.id(), (_, known) -> known != null && known.isOpen() ? known : connect(member)));
+                                member.id(), (_, known) -> known != null && known.takesCalls() ? known : connect(member)));
         usual = line.orElse(null);
         return line;
     }

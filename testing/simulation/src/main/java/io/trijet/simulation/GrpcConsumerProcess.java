@@ -81,6 +81,7 @@ final class GrpcConsumerProcess implements ConsumerProcess {
                 deliver(messages);
                 receive(next, messages.isEmpty() && keepsAttemptIds ? attempt : ++attemptCount);
             } else {
+                if (answer.parts().isEmpty()) checks.receiveBroke(client.id);
                 long backoffNanos = answer.is(Code.TOO_MANY_REQUESTS) ? FLOW_CONTROL_NANOS : RunPlan.SECOND;
                 client.after(
                         backoffNanos,

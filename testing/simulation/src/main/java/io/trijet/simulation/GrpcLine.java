@@ -47,6 +47,7 @@ final class GrpcLine implements SimulatedConnection.Client, SimulatedBalancer.Pi
     private final Set<Exchange> atClient = new LinkedHashSet<>();
     private final Set<Exchange> served = new LinkedHashSet<>();
     private boolean isOpen = true;
+    private boolean isSentAway;
 
     GrpcLine(SimulatedCluster cluster, NodeId client, Address from, SimulatedMember member) {
         this.member = member;
@@ -60,6 +61,7 @@ final class GrpcLine implements SimulatedConnection.Client, SimulatedBalancer.Pi
             atNode.closed();
             List.copyOf(served).forEach(Exchange::cancelAtNode);
         });
+        member.acceptedGrpc(this);
     }
 
     private static void run(ArrayDeque<Runnable> events, MemorySegment bytes) {
@@ -70,6 +72,29 @@ final class GrpcLine implements SimulatedConnection.Client, SimulatedBalancer.Pi
     @Override
     public boolean isOpen() {
         return isOpen;
+    }
+
+    /// Returns true if the client would start a new call on this connection.
+    boolean takesCalls() {
+        return isOpen && !isSentAway;
+    }
+
+    /// Sends GOAWAY from the node. Calls that have begun continue, and the connection closes after the last.
+    void sendAway() {
+        atNode.markSentAway();
+        push(() -> {
+            isSentAway = true;
+            closeIfLeft();
+        });
+    }
+
+    private void closeIfLeft() {
+        if (isSentAway && atClient.isEmpty()) hangUp();
+    }
+
+    /// Closes the node's end at once.
+    void refuse() {
+        connection.close("the node drains");
     }
 
     /// Starts a call, and returns an action that cancels it.
@@ -104,6 +129,11 @@ final class GrpcLine implements SimulatedConnection.Client, SimulatedBalancer.Pi
     private void send(Runnable event) {
         toNode.add(event);
         connection.send(TOKEN);
+    }
+
+    private void push(Runnable event) {
+        toClient.add(event);
+        connection.push(TOKEN);
     }
 
     @Override
@@ -153,6 +183,7 @@ final class GrpcLine implements SimulatedConnection.Client, SimulatedBalancer.Pi
             if (connection.isClosedAtServer() || !served.remove(this)) return;
             push(() -> {
                 if (atClient.remove(this)) listener.ended(parts);
+                closeIfLeft();
             });
         }
 
@@ -163,10 +194,5 @@ final class GrpcLine implements SimulatedConnection.Client, SimulatedBalancer.Pi
 
         @Override
         public void readNext() {}
-
-        private void push(Runnable event) {
-            toClient.add(event);
-            connection.push(TOKEN);
-        }
     }
 }

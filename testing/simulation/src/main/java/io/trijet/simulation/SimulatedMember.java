@@ -51,6 +51,7 @@ final class SimulatedMember {
     private final BiConsumer<SimulatedMember, Throwable> whenEnded;
     private final Function<BrokerNode, JoinRequests.Cluster> cluster;
     private final List<SimulatedConnection> connections = new ArrayList<>();
+    private final List<GrpcLine> grpcLines = new ArrayList<>();
     private final ReplicaReader replicas = new ReplicaReader(this);
     private final Map<String, ReplicationView> beforeRollback = new TreeMap<>();
     private Optional<BrokerNode> broker = Optional.empty();
@@ -121,6 +122,7 @@ final class SimulatedMember {
                 .grpc()
                 .listensAt(new Address(parts.config().own().broker().host(), 8081));
         var service = new MessagingService(parts, this::acceptsClients);
+        node.departure().onSendAway(() -> grpcLines.forEach(GrpcLine::sendAway));
         node.departure().onDrain(service::finishReceives);
         return service;
     }
@@ -137,6 +139,13 @@ final class SimulatedMember {
     void accepted(SimulatedConnection connection) {
         connections.removeIf(SimulatedConnection::isClosedAtServer);
         connections.add(connection);
+    }
+
+    /// Called when a version 5 client has connected. A node that drains closes the connection again.
+    void acceptedGrpc(GrpcLine line) {
+        grpcLines.removeIf(known -> !known.isOpen());
+        if (broker().filter(node -> node.departure().isFinal()).isPresent()) line.refuse();
+        else grpcLines.add(line);
     }
 
     boolean hasClients() {
@@ -281,6 +290,7 @@ final class SimulatedMember {
         sessions = Optional.empty();
         leaving = Optional.empty();
         connections.clear();
+        grpcLines.clear();
         isShut = false;
         isCutOff = false;
         var started = machine.start();
