@@ -20,12 +20,15 @@ final class EverydayActions {
 
     private final ScenarioCluster stage;
     private final SimulatedCluster cluster;
+    private final SimulatedBalancer balancer;
     private final EverydayProducer producer;
     private final List<EverydayGroup> groups;
     private final List<String> done = new ArrayList<>();
 
-    EverydayActions(ScenarioCluster stage, EverydayProducer producer, List<EverydayGroup> groups) {
+    EverydayActions(
+            ScenarioCluster stage, SimulatedBalancer balancer, EverydayProducer producer, List<EverydayGroup> groups) {
         this.stage = stage;
+        this.balancer = balancer;
         this.producer = producer;
         this.groups = groups;
         cluster = stage.cluster;
@@ -35,8 +38,10 @@ final class EverydayActions {
         var node = stage.any(cluster.members());
         switch (event) {
             case NODE_KILLED -> killAndRestart(node);
+            case NODE_KILLED_WITH_RESPONSE -> killWithResponse();
             case NODE_HANGS -> hang(node);
             case LINK_CUT -> cutLink(node);
+            case BALANCER_RESTARTED -> strike("restart HAProxy", ((SimulatedHaproxy) balancer)::restart);
             case DISK_REPLACED -> replaceDisk(node);
             case NODE_DRAINED -> drainAndRestart(node);
             case LEADER_TRANSFERRED ->
@@ -52,6 +57,16 @@ final class EverydayActions {
     private void killAndRestart(SimulatedMember node) {
         strike("kill " + node.id(), node.machine()::kill);
         restartLater(node);
+    }
+
+    /// Kills the node of the next response with ordered messages, and has the other queues fill meanwhile.
+    private void killWithResponse() {
+        SimulatedMember victim = stage.result(then -> groups.forEach(group -> group.loseNextOrderedResponse(node -> {
+            step("kill " + node.id() + " with a response", node.machine()::kill);
+            then.accept(node);
+        })));
+        producer.sendToEachShard();
+        restartLater(victim);
     }
 
     private void restartLater(SimulatedMember node) {

@@ -6,9 +6,13 @@ import java.util.Set;
 /// The faults and planned actions of an `EverydayScenario`. A seed draws from those whose kinds of faults it has.
 enum EverydayEvent {
     NODE_KILLED(Situation.KILLED, Fault.KILL),
+    /// A node is killed with its response to an ordered version 5 consumer, which repeats the receive.
+    NODE_KILLED_WITH_RESPONSE(Situation.KILLED, Fault.KILL),
     /// The process stops, and either continues or is killed by the watchdog.
     NODE_HANGS(Situation.PAUSED, Fault.PAUSE),
     LINK_CUT(Situation.LINK_CUT, Fault.CUT),
+    /// HAProxy is restarted, which ends all connections of clients.
+    BALANCER_RESTARTED(Situation.CONNECTION_RESET, Fault.RESET),
     /// A node dies, and returns with an empty disk to logs that retention has cut.
     DISK_REPLACED(Situation.DISK_WIPED, Fault.WIPE),
     NODE_DRAINED(Situation.RETIRED, Fault.LEAVE),
@@ -30,6 +34,11 @@ enum EverydayEvent {
     EverydayEvent(Situation situation, Fault... faults) {
         this.situation = situation;
         this.faults = Set.of(faults);
+    }
+
+    /// Returns true if the event needs HAProxy. A Service does not close the connections of a node that hangs.
+    boolean needsProxy() {
+        return this == NODE_HANGS || this == BALANCER_RESTARTED;
     }
 
     boolean isPlanned() {

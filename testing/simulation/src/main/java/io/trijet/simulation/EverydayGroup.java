@@ -44,6 +44,7 @@ final class EverydayGroup {
     private final Kind kind;
     private final List<ConsumerProcess> processes = new ArrayList<>();
     private Consumer<SimulatedMember> whenSentAway = _ -> {};
+    private Optional<Consumer<SimulatedMember>> whenResponding = Optional.empty();
     private int startedCount;
 
     EverydayGroup(ScenarioCluster stage, SimulatedBalancer balancer, Kind kind, Consumer<Violation> violated) {
@@ -75,7 +76,19 @@ final class EverydayGroup {
     private ConsumerProcess grpc(String id, boolean isPush) {
         var client = new GrpcClient(stage.cluster, new NodeId(id), id, Optional.empty(), List.of(GrpcClient.Sdk.JAVA));
         client.connectThrough(balancer);
-        return new GrpcConsumerProcess(client, checks, isPush);
+        return new GrpcConsumerProcess(client, checks, isPush, this::losesResponse);
+    }
+
+    /// In an ordered version 5 group, drops the next response with messages, and passes its node to `kill`.
+    void loseNextOrderedResponse(Consumer<SimulatedMember> kill) {
+        if (kind == Kind.GRPC_ORDERED) whenResponding = Optional.of(kill);
+    }
+
+    private boolean losesResponse(SimulatedMember node) {
+        var kill = whenResponding;
+        whenResponding = Optional.empty();
+        kill.ifPresent(action -> action.accept(node));
+        return kill.isPresent();
     }
 
     /// Sets the single listener for a node that sends one of the processes away.

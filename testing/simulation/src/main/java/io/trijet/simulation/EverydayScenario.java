@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// The scenario of `Fault.EVERYDAY`: the default cluster behind HAProxy has light traffic, and one `EverydayEvent` at a
-/// time. Every message must reach each consumer group within 10 s of a fault, and otherwise within 3 s. See decision
-/// 133.
+/// The scenario of `Fault.EVERYDAY`: the default cluster behind a load balancer has light traffic, and one
+/// `EverydayEvent` at a time. Every message must reach each consumer group within 10 s of a fault, and otherwise
+/// within 3 s. See decision 133.
 final class EverydayScenario {
     /// The only settings that differ from the defaults. They let a run begin with logs that retention has cut, and
     /// keep several minutes of its traffic.
@@ -35,6 +35,7 @@ final class EverydayScenario {
     private final ScenarioCluster stage;
     private final SimulatedCluster cluster;
     private final Consumer<Violation> violated;
+    private final SimulatedBalancer balancer;
     private final List<EverydayGroup> groups;
     private final EverydayProducer producer;
     private final EverydayActions actions;
@@ -48,14 +49,15 @@ final class EverydayScenario {
         createTopic();
         long delayNanos = 50_000L << stage.chance.nextInt(3);
         cluster.network().quality(LinkQuality.PERFECT.withDelay(delayNanos, delayNanos));
-        var balancer = new SimulatedHaproxy(cluster);
+        balancer =
+                stage.chance.nextInt(4) > 0 ? new SimulatedHaproxy(cluster) : new SimulatedKubernetesService(cluster);
         groups = Stream.of(EverydayGroup.Kind.values())
                 .map(kind -> new EverydayGroup(stage, balancer, kind, this::report))
                 .toList();
         var version = stage.any(List.of(JavaClientVersion.values()));
         producer = new EverydayProducer(
                 new JavaRemotingClient(cluster, balancer, "producer", version), cluster.situations(), this::sent);
-        actions = new EverydayActions(stage, producer, groups);
+        actions = new EverydayActions(stage, balancer, producer, groups);
     }
 
     private void createTopic() {
@@ -82,6 +84,7 @@ final class EverydayScenario {
     private List<EverydayEvent> drawEvents() {
         var possible = Stream.of(EverydayEvent.values())
                 .filter(event -> cluster.plan().faults().containsAll(event.faults))
+                .filter(event -> !event.needsProxy() || balancer instanceof SimulatedHaproxy)
                 .toList();
         if (possible.isEmpty()) return List.of();
         return Stream.generate(() -> stage.any(possible)).limit(EVENT_COUNT).toList();
@@ -160,6 +163,7 @@ final class EverydayScenario {
     }
 
     private void report(Violation violation) {
-        violated.accept(new Violation(violation.check(), violation.what() + " (" + actions + ")"));
+        var front = balancer instanceof SimulatedHaproxy ? "HAProxy" : "Kubernetes";
+        violated.accept(new Violation(violation.check(), violation.what() + " (" + front + "; " + actions + ")"));
     }
 }

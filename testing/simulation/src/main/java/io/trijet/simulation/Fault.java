@@ -125,8 +125,8 @@ enum Fault {
     /// Links stay cut while clients behind a load balancer must make progress (`PartitionScenario`).
     PARTIAL_PARTITION,
 
-    /// The default cluster behind HAProxy has one fault or planned action at a time, and no message may be late
-    /// (`EverydayScenario`).
+    /// The default cluster behind a load balancer has one fault or planned action at a time, and no message may be
+    /// late (`EverydayScenario`).
     EVERYDAY,
 
     /// Only with `EVERYDAY`: consumers are replaced by new processes, and shut down cleanly.

@@ -26,7 +26,7 @@ final class FaultMix {
             Map.entry(Fault.DAYS, 7),
             Map.entry(Fault.DRILLS, 10),
             Map.entry(Fault.EDIT_SETTINGS, 33),
-            Map.entry(Fault.EVERYDAY, 0),
+            Map.entry(Fault.EVERYDAY, 15),
             Map.entry(Fault.FAILING_CONSUMERS, 25),
             Map.entry(Fault.FLOOD, 12),
             Map.entry(Fault.FOCUSED, 0),

@@ -103,6 +103,7 @@ final class GracefulStop {
     /// Closes the broker, and exits once each shard's lane has run its remaining tasks.
     private void close(boolean isDrained) {
         lane.at(machine.clock().nanos() + CLOSE_NANOS, () -> end(false));
+        member.announceStop();
         machine.hangUp();
         broker.close();
         var shards = broker.config().shards();

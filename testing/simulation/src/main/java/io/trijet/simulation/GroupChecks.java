@@ -16,6 +16,7 @@ final class GroupChecks {
     private static final long FAULT_LIMIT_NANOS = 10 * RunPlan.SECOND;
     private static final String FIRST_ATTEMPT = "a message that nobody received keeps its first attempt";
 
+    private static final String REPEAT_FINDS = "a repeated receive returns the messages of its lost response";
     private static final String NO_BROKEN_CALL = "a planned action breaks no receive";
 
     final String group;
@@ -51,11 +52,18 @@ final class GroupChecks {
 
     /// Called when a version 5 client has received a message.
     void received(String process, String id, int attempt) {
-        if (handedOut.add(id) && attempt > 1) report(FIRST_ATTEMPT, process + " received " + id + " as attempt " + attempt);
+        if (handedOut.add(id) && attempt > 1)
+            report(FIRST_ATTEMPT, process + " received " + id + " as attempt " + attempt);
     }
 
     private void report(String check, String what) {
-        violated.accept(new Violation(check, "group " + group + ": " + what + " at " + world.nanos() / RunPlan.MILLI + " ms"));
+        violated.accept(
+                new Violation(check, "group " + group + ": " + what + " at " + world.nanos() / RunPlan.MILLI + " ms"));
+    }
+
+    /// Called when a receive has returned messages after an earlier response with its attempt id was lost.
+    void repeatReturned(String process, String lostId) {
+        if (!handedOut.contains(lostId)) report(REPEAT_FINDS, process + " received other messages than " + lostId);
     }
 
     /// Records that no broker can know whether the message has reached a process.

@@ -188,7 +188,8 @@ final class GrpcClient {
                 ? newConnection()
                 : anyNode()
                         .map(member -> byNode.compute(
-                                member.id(), (_, known) -> known != null && known.takesCalls() ? known : connect(member)));
+                                member.id(),
+                                (_, known) -> known != null && known.takesCalls() ? known : connect(member)));
         usual = line.orElse(null);
         return line;
     }

@@ -11,9 +11,12 @@ import io.trijet.grpc.wire.Settings;
 import io.trijet.simulation.checker.QueueId;
 import io.trijet.world.World;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// A process with a push consumer or simple consumer of the version 5 Java client, behind the load balancer (RocketMQ:
 /// `ProcessQueueImpl`, `SimpleConsumerImpl`). Owned by the simulator's thread.
@@ -38,13 +41,20 @@ final class GrpcConsumerProcess implements ConsumerProcess {
     private final List<String> shards;
     private final List<Message> unacknowledged = new ArrayList<>();
     private final Set<String> polled = new HashSet<>();
+    private final Predicate<SimulatedMember> losesResponse;
+    /// The first message of each response that is known to be lost.
+    private final Map<Integer, String> lostByAttempt = new HashMap<>();
+
     private final boolean keepsAttemptIds;
     private int attemptCount;
     private int receiveCount;
     private boolean isStopping;
     private boolean hasExited;
 
-    GrpcConsumerProcess(GrpcClient client, GroupChecks checks, boolean isPush) {
+    /// Creates the process. `losesResponse` decides, by its node, whether a response with messages fails to arrive.
+    GrpcConsumerProcess(
+            GrpcClient client, GroupChecks checks, boolean isPush, Predicate<SimulatedMember> losesResponse) {
+        this.losesResponse = losesResponse;
         this.client = client;
         this.checks = checks;
         source = new GrpcConsumer.Source(checks.group, EverydayProducer.TOPIC, isPush);
@@ -75,19 +85,26 @@ final class GrpcConsumerProcess implements ConsumerProcess {
         receiveCount++;
         client.call(client.connection(), request.build(), RECEIVE_TIMEOUT_NANOS, answer -> {
             receiveCount--;
-            if (answer.is(Code.OK) || answer.is(Code.MESSAGE_NOT_FOUND)) {
+            var messages = messages(answer);
+            if (!messages.isEmpty() && losesResponse.test(answer.line().orElseThrow().member)) {
+                lostByAttempt.put(
+                        attempt, messages.getFirst().getSystemProperties().getMessageId());
+                receiveAfterFailure(next, attempt, new GrpcClient.Answer(List.of(), false, answer.line()));
+            } else if (answer.is(Code.OK) || answer.is(Code.MESSAGE_NOT_FOUND)) {
                 polled.add(shards.get(shard));
-                var messages = messages(answer);
-                deliver(messages);
+                if (!messages.isEmpty()) deliver(messages, attempt);
                 receive(next, messages.isEmpty() && keepsAttemptIds ? attempt : ++attemptCount);
             } else {
-                if (answer.parts().isEmpty()) checks.receiveBroke(client.id);
-                long backoffNanos = answer.is(Code.TOO_MANY_REQUESTS) ? FLOW_CONTROL_NANOS : RunPlan.SECOND;
-                client.after(
-                        backoffNanos,
-                        () -> receive(next, keepsAttemptIds || answer.isTimedOut() ? attempt : ++attemptCount));
+                receiveAfterFailure(next, attempt, answer);
             }
         });
+    }
+
+    private void receiveAfterFailure(int shard, int attempt, GrpcClient.Answer failure) {
+        if (failure.parts().isEmpty()) checks.receiveBroke(client.id);
+        client.after(
+                failure.is(Code.TOO_MANY_REQUESTS) ? FLOW_CONTROL_NANOS : RunPlan.SECOND,
+                () -> receive(shard, keepsAttemptIds || failure.isTimedOut() ? attempt : ++attemptCount));
     }
 
     private static List<Message> messages(GrpcClient.Answer answer) {
@@ -99,11 +116,16 @@ final class GrpcConsumerProcess implements ConsumerProcess {
     }
 
     /// Passes the messages to the listener. In an ordered group, each waits for the acknowledgement of the last.
-    private void deliver(List<Message> messages) {
+    private void deliver(List<Message> messages, int attempt) {
         unacknowledged.addAll(messages);
         for (var message : messages) {
             var system = message.getSystemProperties();
             checks.received(client.id, system.getMessageId(), system.getDeliveryAttempt());
+        }
+        var lost = lostByAttempt.remove(attempt);
+        if (lost != null) {
+            client.cluster.situations().met(Situation.RECEIVE_REPEATED);
+            checks.repeatReturned(client.id, lost);
         }
         if (checks.isOrdered) JavaRemotingClient.inTurn(messages, this::consume, () -> {});
         else for (var message : messages) consume(message, () -> {});

@@ -150,6 +150,10 @@ public final class Main implements Callable<Integer> {
             err.println("PARTIAL_PARTITION allows at most " + NodeConfig.MAX_INITIAL_MEMBERS + " nodes, was " + nodes);
             return CommandLine.ExitCode.USAGE;
         }
+        if (nodes != null && nodes != 3 && with.contains(Fault.EVERYDAY)) {
+            err.println("EVERYDAY runs the default cluster of 3 nodes, but --nodes was " + nodes);
+            return CommandLine.ExitCode.USAGE;
+        }
         if (threads < 1) {
             err.println("--threads must be at least 1, was " + threads);
             return CommandLine.ExitCode.USAGE;

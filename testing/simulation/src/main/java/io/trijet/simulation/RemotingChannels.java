@@ -27,13 +27,12 @@ import java.util.random.RandomGenerator;
 /// `NettyRemotingClient`). Owned by the simulator's thread.
 ///
 /// Responses are matched by their opaque alone, on whichever connection they arrive. The end of a connection fails its
-/// requests only if the client notices it; the others wait for their timeouts. HAProxy closes normally, however the
-/// node's side has ended.
+/// requests only if the client notices it; the others wait for their timeouts.
 final class RemotingChannels {
     /// The client looks for asynchronous requests that have timed out once a second, and grants them another second.
     private static final long ASYNC_GRACE_NANOS = 2 * RunPlan.SECOND;
 
-    /// How often the load balancer tries to reach a node for a connection that it has accepted.
+    /// How often a proxy tries to reach a node for a connection that it has accepted.
     private static final long REDISPATCH_NANOS = 100 * RunPlan.MILLI;
 
     interface Listener {
@@ -153,11 +152,10 @@ final class RemotingChannels {
         current.put(shard, channel);
         open.add(channel);
         channel.dispatch();
-        listener.connected(shard);
         return channel;
     }
 
-    /// One connection. The load balancer accepts it at once, and holds its bytes until a node accepts it too.
+    /// One connection. A proxy accepts it at once, and holds its bytes until a node accepts it too.
     private final class Channel implements SimulatedConnection.Client, SimulatedBalancer.Pinned {
         private final String shard;
         private final FrameStream incoming = new FrameStream();
@@ -171,7 +169,9 @@ final class RemotingChannels {
         }
 
         void dispatch() {
-            if (isOpen && balancer.connect(shard, this::reach).isEmpty()) world.after(REDISPATCH_NANOS, this::dispatch);
+            if (!isOpen || balancer.connect(shard, this::reach).isPresent()) return;
+            if (balancer.forwardsPackets()) world.after(RunPlan.MILLI, this::close);
+            else world.after(REDISPATCH_NANOS, this::dispatch);
         }
 
         private Channel reach(SimulatedMember member) {
@@ -188,6 +188,7 @@ final class RemotingChannels {
             connection = Optional.of(opened);
             held.forEach(opened::send);
             held.clear();
+            listener.connected(shard);
             return this;
         }
 
@@ -236,6 +237,12 @@ final class RemotingChannels {
         public void closed() {
             if (version.noticesClose() && current.get(shard) == this) close();
             else disconnect();
+        }
+
+        @Override
+        public void reset() {
+            if (balancer.forwardsPackets()) close();
+            else closed();
         }
 
         /// Closes the connection from the client's side, which fails its pending requests.

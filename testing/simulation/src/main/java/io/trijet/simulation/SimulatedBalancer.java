@@ -31,6 +31,10 @@ sealed interface SimulatedBalancer permits SimulatedHaproxy, SimulatedKubernetes
     /// fails.
     <T extends Pinned> Optional<T> connect(String port, Function<SimulatedMember, T> open);
 
+    /// Returns true if the balancer forwards packets, so that clients see refused and reset connections. A proxy
+    /// accepts every connection, and closes it normally however the node's side has ended.
+    boolean forwardsPackets();
+
     /// Returns true if the member's process would respond to the balancer.
     static boolean responds(SimulatedCluster cluster, SimulatedMember member) {
         return member.isServing() && !cluster.network().isCut(MACHINE, member.id());

@@ -4,6 +4,7 @@ package io.trijet.simulation;
 import io.trijet.environment.Address;
 import io.trijet.environment.Lane;
 import io.trijet.environment.NodeId;
+import io.trijet.protocol.CloseDetection;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.FrameCodec;
@@ -232,6 +233,10 @@ final class SimulatedClient {
 
     /// The node's end of a connection: passes frames to the broker as `server` does.
     static final class ServerEnd implements SimulatedConnection.Server {
+        /// A frame whose header is the one byte `?`.
+        private static final MemorySegment UNDECODABLE =
+                MemorySegment.ofArray(new byte[] {0, 0, 0, 5, 0, 0, 0, 1, '?'});
+
         private final SimulatedMember member;
         private final FrameStream incoming = new FrameStream();
         private final int shard;
@@ -244,9 +249,11 @@ final class SimulatedClient {
         @Override
         public void received(SimulatedConnection from, MemorySegment bytes) {
             try {
-                incoming.add(
-                        bytes,
-                        frame -> member.broker().ifPresent(broker -> FrameStream.lend(frame, from, broker, shard)));
+                incoming.add(bytes, frame -> {
+                    if (CloseDetection.of(frame.replyFormat()) == CloseDetection.ERRORS_ONLY)
+                        from.endWithError(UNDECODABLE);
+                    member.broker().ifPresent(broker -> FrameStream.lend(frame, from, broker, shard));
+                });
             } catch (MalformedFrameException e) {
                 from.close(String.valueOf(e.getMessage()));
             }

@@ -84,6 +84,11 @@ final class SimulatedHaproxy implements SimulatedBalancer {
     }
 
     @Override
+    public boolean forwardsPackets() {
+        return false;
+    }
+
+    @Override
     public <T extends Pinned> Optional<T> connect(String port, Function<SimulatedMember, T> open) {
         established.removeIf(known -> !known.connection.isOpen());
         return leastConnected(port, candidates(port)).map(target -> {
@@ -92,6 +97,11 @@ final class SimulatedHaproxy implements SimulatedBalancer {
             target.tracked.track(connection);
             return connection;
         });
+    }
+
+    /// Ends all connections, as a restart of the process does.
+    void restart() {
+        for (var known : List.copyOf(established)) if (known.connection.isOpen()) known.connection.hangUp();
     }
 
     private List<Target> candidates(String port) {

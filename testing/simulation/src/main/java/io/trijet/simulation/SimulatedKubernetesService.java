@@ -45,6 +45,11 @@ final class SimulatedKubernetesService implements SimulatedBalancer {
     }
 
     @Override
+    public boolean forwardsPackets() {
+        return true;
+    }
+
+    @Override
     public <T extends Pinned> Optional<T> connect(String port, Function<SimulatedMember, T> open) {
         if (endpoints.isEmpty()) return Optional.empty();
         var pod = endpoints.get(chance.nextInt(endpoints.size()));

@@ -152,6 +152,11 @@ final class SimulatedMember {
         return connections.stream().anyMatch(connection -> !connection.isClosedAtServer());
     }
 
+    /// Closes the connections whose clients would overlook the end of the process, as the server's listener does.
+    void announceStop() {
+        connections.forEach(SimulatedConnection::announceStop);
+    }
+
     /// Rejects or accepts clients, as the server's listener does.
     private void onAdmissionChanged(Optional<String> shutBecause) {
         isShut = shutBecause.isPresent();

@@ -64,6 +64,8 @@ enum Situation {
     CONSUMERS_KILLED(In.RAFT),
     /// A node was killed right after it had sent a consumer away.
     KILLED_AFTER_GO_AWAY(In.RAFT),
+    /// An ordered consumer repeated a receive whose response was lost, and got messages.
+    RECEIVE_REPEATED(In.RAFT),
     ISOLATED(In.REPLICATED),
     CONNECTION_RESET(In.REPLICATED),
     FORCE_FAILED,

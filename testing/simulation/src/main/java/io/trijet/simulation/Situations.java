@@ -19,7 +19,8 @@ final class Situations {
             Situation.RELAY_LOST,
             Situation.CONSUMERS_DEPLOYED,
             Situation.CONSUMERS_KILLED,
-            Situation.KILLED_AFTER_GO_AWAY);
+            Situation.KILLED_AFTER_GO_AWAY,
+            Situation.RECEIVE_REPEATED);
 
     private final EnumMap<Situation, Long> met = new EnumMap<>(Situation.class);
     private final TreeMap<String, Long> counted = new TreeMap<>();

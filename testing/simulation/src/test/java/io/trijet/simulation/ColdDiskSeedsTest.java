@@ -19,7 +19,10 @@ final class ColdDiskSeedsTest {
         "2404461, KeptCache.MAX_EXTENTS"
     })
     void the_node_catches_up_once_the_faults_end(long seed, String reducedSize) {
-        var result = SimulationRun.of(seed, RunOptions.of(Optional.empty(), Main.FAULT_SECONDS * RunPlan.SECOND));
+        var result = SimulationRun.of(
+                seed,
+                RunOptions.of(Optional.empty(), Main.FAULT_SECONDS * RunPlan.SECOND)
+                        .without(Fault.EVERYDAY));
 
         assertThat(result.plan().faults()).contains(Fault.COLD_DISK);
         assertThat(result.reducedSizes()).containsKey(reducedSize);

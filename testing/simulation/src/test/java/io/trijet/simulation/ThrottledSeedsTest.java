@@ -12,7 +12,10 @@ final class ThrottledSeedsTest {
     @Test
     @Tag("long")
     void version_5_consumers_receive_every_message_although_only_one_append_fits() {
-        var result = SimulationRun.of(2500166, RunOptions.of(Optional.empty(), Main.FAULT_SECONDS * RunPlan.SECOND));
+        var result = SimulationRun.of(
+                2500166,
+                RunOptions.of(Optional.empty(), Main.FAULT_SECONDS * RunPlan.SECOND)
+                        .without(Fault.EVERYDAY));
 
         assertThat(result.plan().faults()).contains(Fault.VERSION_5, Fault.LOW_LIMITS);
         assertThat(result.reducedSizes()).containsKey("max-unacknowledged-bytes");
@@ -22,7 +25,10 @@ final class ThrottledSeedsTest {
     @Test
     @Tag("long")
     void a_takeover_copies_dead_letters_although_none_was_stored_during_the_faults() {
-        var result = SimulationRun.of(2602604, RunOptions.of(Optional.empty(), Main.FAULT_SECONDS * RunPlan.SECOND));
+        var result = SimulationRun.of(
+                2602604,
+                RunOptions.of(Optional.empty(), Main.FAULT_SECONDS * RunPlan.SECOND)
+                        .without(Fault.EVERYDAY));
 
         assertThat(result.plan().faults()).contains(Fault.MIRROR, Fault.LOW_LIMITS);
         assertThat(result.violations()).isEmpty();

@@ -11,11 +11,12 @@ import java.lang.foreign.ValueLayout;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /// A client's connection to a node: two ordered byte streams over simulated links, split into chunks at random.
 ///
 /// Bytes sent during a partition arrive after it heals, as with TCP's retransmissions, unless an end was closed
-/// meanwhile. The connection is reset if the node's process dies. If its machine loses power, the client gets no
+/// meanwhile. The connection ends if the node's process dies. If its machine loses power, the client gets no
 /// response. The node sees it as a `Connection`; the client uses `send`, `hangUp` and `vanish`.
 public final class SimulatedConnection implements Connection {
     private final World world;
@@ -29,6 +30,7 @@ public final class SimulatedConnection implements Connection {
     private final List<Closing> whenClosed = new ArrayList<>();
     private boolean isClosedAtServer;
     private boolean isClosedAtClient;
+    private Optional<MemorySegment> lastBytes = Optional.empty();
     private boolean hasVanished;
     private long serverEndedNanos = Long.MAX_VALUE;
 
@@ -46,6 +48,11 @@ public final class SimulatedConnection implements Connection {
 
         /// Called when the node has closed the connection or died.
         void closed();
+
+        /// Called instead of `closed` if the node's process has died after `endWithError`.
+        default void reset() {
+            closed();
+        }
     }
 
     /// Creates an open connection. The node receives on `lane`.
@@ -125,8 +132,20 @@ public final class SimulatedConnection implements Connection {
     @Override
     public void close(String reason) {
         if (isClosedAtServer) return;
+        lastBytes.ifPresent(this::push);
         closeServerEnd();
         leave(() -> toClient.add(new byte[0], _ -> closeClientEnd()));
+    }
+
+    /// Makes the connection end in a way that is an error for its client: `close` first sends these bytes, and the
+    /// death of the process resets it.
+    public void endWithError(MemorySegment bytes) {
+        lastBytes = Optional.of(bytes);
+    }
+
+    /// Closes the connection if it is to end with an error. Called before the node's process exits.
+    public void announceStop() {
+        if (lastBytes.isPresent()) close("the process stops");
     }
 
     @Override
@@ -172,14 +191,18 @@ public final class SimulatedConnection implements Connection {
     }
 
     private void closeClientEnd() {
+        closeClientEnd(client::closed);
+    }
+
+    private void closeClientEnd(Runnable notification) {
         if (isClosedAtClient) return;
         isClosedAtClient = true;
-        client.closed();
+        notification.run();
     }
 
     private void serverEnded(boolean silently) {
         serverEndedNanos = world.nanos();
         if (silently) return;
-        toClient.add(new byte[0], _ -> closeClientEnd());
+        toClient.add(new byte[0], _ -> closeClientEnd(lastBytes.isPresent() ? client::reset : client::closed));
     }
 }

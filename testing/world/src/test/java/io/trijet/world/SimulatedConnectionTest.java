@@ -104,6 +104,29 @@ final class SimulatedConnectionTest {
         assertThat(heard).containsExactly("client heard");
     }
 
+    @Test
+    void a_connection_that_ends_with_an_error_sends_its_last_bytes_before_the_process_stops() {
+        var plain = connect();
+        var failing = connect();
+        failing.endWithError(text("garbage"));
+        plain.announceStop();
+        failing.announceStop();
+        world.runFor(10 * MILLI);
+        assertThat(atClient.toString()).isEqualTo("garbage");
+        assertThat(heard).containsExactly("client heard");
+        assertThat(plain.isClosedAtServer()).isFalse();
+    }
+
+    @Test
+    void a_kill_resets_only_a_connection_that_ends_with_an_error() {
+        connect();
+        connect().endWithError(text("garbage"));
+        node.kill();
+        world.runFor(10 * MILLI);
+        assertThat(atClient.toString()).isEmpty();
+        assertThat(heard).containsExactly("client heard", "reset");
+    }
+
     private SimulatedConnection connect() {
         if (!node.isUp()) node.start();
         var client = new SimulatedConnection.Client() {
@@ -115,6 +138,11 @@ final class SimulatedConnectionTest {
             @Override
             public void closed() {
                 heard.add("client heard");
+            }
+
+            @Override
+            public void reset() {
+                heard.add("reset");
             }
         };
         return new SimulatedConnection(
