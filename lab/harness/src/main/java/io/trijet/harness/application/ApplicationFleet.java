@@ -31,6 +31,7 @@ public final class ApplicationFleet implements AutoCloseable {
 
     private static final Duration STARTS_WITHIN = Duration.ofMinutes(2);
     private static final Duration WORKING_DELAY = Duration.ofSeconds(1);
+    private static final Duration LOST_AFTER = Duration.ofSeconds(65);
     private static final Duration START_POLL = Duration.ofMillis(100);
     private static final Duration POLL = Duration.ofMillis(500);
 
@@ -167,10 +168,12 @@ public final class ApplicationFleet implements AutoCloseable {
         return judge.open(nowMicros);
     }
 
-    /// Returns the clients with a message that has been waiting without an excuse for longer than `tolerated`.
+    /// Returns the clients with a message that has been waiting without an excuse for longer than `tolerated`. One
+    /// that has waited for over a minute counts as lost, and no longer holds up the run.
     public Set<String> behind(Duration tolerated) throws ClusterException {
         return judge(wait -> !wait.isOver()).stream()
                 .filter(wait -> wait.countedMicros() > TimeUnit.MICROSECONDS.convert(tolerated))
+                .filter(wait -> wait.countedMicros() < TimeUnit.MICROSECONDS.convert(LOST_AFTER))
                 .map(wait -> wait.waited().role().client())
                 .collect(Collectors.toCollection(TreeSet::new));
     }

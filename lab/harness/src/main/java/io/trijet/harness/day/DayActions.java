@@ -10,8 +10,10 @@ import io.trijet.harness.cluster.ShortProcess;
 import io.trijet.harness.fault.FaultKind;
 import io.trijet.harness.fault.Injection;
 import io.trijet.harness.ledger.ClientLibrary;
+import io.trijet.harness.ledger.ClientRole;
 import io.trijet.harness.ledger.LedgerEntry;
 import io.trijet.harness.promise.RunTimeline;
+import io.trijet.harness.rounds.Polling;
 import io.trijet.harness.trial.OperatorCommands;
 import io.trijet.harness.trial.Trial;
 import io.trijet.tools.exit.Failure;
@@ -29,8 +31,9 @@ final class DayActions {
     private static final Duration CONSUMED_WITHIN = Duration.ofSeconds(60);
     private static final Duration TOOL_TIMEOUT = Duration.ofSeconds(30);
     private static final String NEW_BROKER_NAME = "broker-d";
-    /// Behind one address no client waits for a route, so the three drains of a move need not take 35 s each.
-    private static final String SHORT_LINGER = "5s";
+    /// Producers get a new broker name after a minute, and find it at their next route poll.
+    private static final Duration USED_WITHIN = Duration.ofMinutes(2);
+    private static final Duration POLL = Duration.ofSeconds(1);
 
     private final Trial trial;
     private final DayCluster cluster;
@@ -67,7 +70,7 @@ final class DayActions {
             case DELETE_TOPIC -> deleteTopic();
             case MOVE_NODE -> moveNode();
             case ADD_NODE -> cluster.addNode();
-            case ADD_BROKER_NAME -> operator.run("broker", "add", NEW_BROKER_NAME);
+            case ADD_BROKER_NAME -> addBrokerName();
             case CHANGE_REPLICAS -> changeReplicas();
             case REPLACE_NODE -> cluster.replaceNode(anyLeader());
             case REMOVE_NODE -> cluster.removeNode(anyLeader());
@@ -183,7 +186,7 @@ final class DayActions {
         cluster.changeAddress(nodes.get(1));
         for (var node : nodes) {
             trial.log().note("  restart of " + node.name());
-            cluster.restart(node, "--linger", SHORT_LINGER);
+            cluster.restartBriefly(node);
         }
     }
 
@@ -192,6 +195,23 @@ final class DayActions {
     private void changeReplicas() throws ClusterException, InterruptedException {
         operator.run("node", "copies", "all");
         operator.run("node", "copies", "3");
+    }
+
+    /// Adds a broker name, and waits until a consumer has received a message from it.
+    private void addBrokerName() throws ClusterException, InterruptedException {
+        operator.run("broker", "add", NEW_BROKER_NAME);
+        for (var topic :
+                fleet.roles().stream().map(ClientRole::topic).distinct().toList())
+            if (!topic.equals(DayWorkload.ORDERED))
+                fleet.timeline().add(new RunTimeline.NewQueues(topic, LedgerEntry.nowMicros()));
+        if (!Polling.until(USED_WITHIN, POLL, this::isNewBrokerNameUsed))
+            throw new ClusterException("no consumer has received a message from " + NEW_BROKER_NAME, "");
+    }
+
+    private boolean isNewBrokerNameUsed() throws ClusterException {
+        return fleet.read().readers().stream()
+                .flatMap(reader -> reader.receivedIds().stream().flatMap(id -> reader.calls(id).stream()))
+                .anyMatch(call -> call.queue().startsWith(NEW_BROKER_NAME));
     }
 
     private void closeBrokerName() throws ClusterException, InterruptedException {

@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /// The cluster of a day behind HAProxy, and the procedures of the manual that change its nodes. Single-threaded.
 final class DayCluster implements AutoCloseable {
@@ -27,6 +26,8 @@ final class DayCluster implements AutoCloseable {
     private static final Duration STOPS_WITHIN = Duration.ofSeconds(30);
     private static final Duration POLL = Duration.ofMillis(250);
     private static final String OTHER_HOST = "127.0.0.2";
+    /// Behind one address no client waits for a route, so the three drains of a move need not take 35 s each.
+    private static final String SHORT_LINGER = "5s";
 
     private final TemporaryCluster cluster;
     private final DayPorts ports;
@@ -85,15 +86,37 @@ final class DayCluster implements AutoCloseable {
                 .toList();
     }
 
-    /// Drains a node, restarts it, and waits until it is ready. `options` are those of `node drain`.
-    void restart(NodePlan node, String... options) throws ClusterException, InterruptedException {
-        operator.run(Stream.concat(Stream.of("node", "drain", node.name()), Stream.of(options))
-                .toArray(String[]::new));
+    /// Drains a node, restarts it, and waits until it is ready.
+    void restart(NodePlan node) throws ClusterException, InterruptedException {
+        operator.run("node", "drain", node.name());
+        relaunch(node, () -> isReady(node));
+    }
+
+    /// Restarts a node during a move, and waits until its replicas are in sync. It reaches some nodes through a
+    /// relay then, and so would report that it is ready only after a minute.
+    void restartBriefly(NodePlan node) throws ClusterException, InterruptedException {
+        operator.run("node", "drain", node.name(), "--linger", SHORT_LINGER);
+        relaunch(node, () -> cluster.http().isServing(node) && areReplicasInSync());
+    }
+
+    private void relaunch(NodePlan node, Polling.Call<Boolean, ClusterException> isBack)
+            throws ClusterException, InterruptedException {
         stop(node);
         cluster.restart(node);
-        if (!Polling.until(SETTLES_WITHIN, POLL, () -> isReady(node)))
+        if (!Polling.until(SETTLES_WITHIN, POLL, isBack))
             throw new ClusterException(
-                    node.name() + " is not ready " + SETTLES_WITHIN.toSeconds() + " s after its restart", "");
+                    node.name() + " is not back " + SETTLES_WITHIN.toSeconds() + " s after its restart", "");
+    }
+
+    private boolean areReplicasInSync() throws InterruptedException {
+        var led = reports().stream()
+                .flatMap(report -> report.shards().stream())
+                .filter(ReplicationReport.ShardReport::leads)
+                .toList();
+        return led.size() == plan().brokerNames().size()
+                && led.stream()
+                        .flatMap(shard -> shard.replicas().stream())
+                        .allMatch(replica -> replica.inSync().orElse(false));
     }
 
     private boolean isReady(NodePlan node) throws InterruptedException {

@@ -29,10 +29,11 @@ public enum DayEvent {
     DELETE_TOPIC(Nature.PLANNED),
     MOVE_NODE(Nature.PLANNED),
     ADD_NODE(Nature.PLANNED),
-    ADD_BROKER_NAME(Nature.PLANNED),
     CHANGE_REPLICAS(Nature.PLANNED),
     REPLACE_NODE(Nature.CLUSTER_FAULT),
     REMOVE_NODE(Nature.PLANNED),
+    /// It comes late, because it excuses most remoting consumers until they have polled their routes.
+    ADD_BROKER_NAME(Nature.PLANNED),
     CLOSE_BROKER_NAME(Nature.PLANNED);
 
     private final Nature nature;

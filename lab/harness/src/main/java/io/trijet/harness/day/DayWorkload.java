@@ -19,9 +19,10 @@ final class DayWorkload {
     static final int QUEUES = 2;
     /// The topic whose number of queues changes.
     static final String CHANGING = "catalogue";
+    /// The FIFO topic, whose queues never change.
+    static final String ORDERED = "bookings";
 
     private static final String PLAIN = "events";
-    private static final String ORDERED = "bookings";
     private static final String DEFERRED = "orders";
     private static final Duration PAUSE = Duration.ofMillis(300);
     private static final Duration SLOW_PAUSE = Duration.ofSeconds(1);

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /// A recipient that must receive every message of its topic: a consumer group, or one process of a broadcasting group.
 /// Owned by the thread that owns its `ClientLedger`.
@@ -16,6 +17,7 @@ public final class LedgerReader {
     private final String name;
     private final List<LedgerEntry.Started> starts = new ArrayList<>();
     private final Map<String, List<LedgerEntry.Call>> calls = new HashMap<>();
+    private final Map<String, TreeSet<Long>> callMicrosByQueue = new HashMap<>();
     private final List<LedgerEntry.Call> failures = new ArrayList<>();
 
     LedgerReader(ClientRole role, String name) {
@@ -37,6 +39,7 @@ public final class LedgerReader {
         all.add(call);
         // The files of two processes are read one after the other.
         all.sort(Comparator.comparingLong(LedgerEntry.Call::micros));
+        callMicrosByQueue.computeIfAbsent(call.queue(), _ -> new TreeSet<>()).add(call.micros());
         if (!call.succeeded()) failures.add(call);
     }
 
@@ -56,6 +59,13 @@ public final class LedgerReader {
     /// Returns the listener calls for a message, the earliest first.
     public List<LedgerEntry.Call> calls(String id) {
         return Collections.unmodifiableList(calls.getOrDefault(id, List.of()));
+    }
+
+    /// Returns whether a listener received any message of the queue between the given times.
+    public boolean hasCall(String queue, long afterMicros, long beforeMicros) {
+        var times = callMicrosByQueue.get(queue);
+        var next = times == null ? null : times.higher(afterMicros);
+        return next != null && next < beforeMicros;
     }
 
     public Set<String> receivedIds() {

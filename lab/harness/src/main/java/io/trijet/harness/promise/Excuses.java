@@ -38,10 +38,18 @@ record Excuses(RunTimeline timeline, LedgerReader reader) {
             if (excuse.fromMicros > Math.min(deadline, wait.toMicros())) break;
             if (excuse.deadlineMicros() <= deadline) continue;
             if (excuse.cause.holdsSingleMessages() && wait.toMicros() <= deadline) continue;
+            if (excuse.cause == ClientWait.PULL_TIMEOUT && wait.toMicros() > deadline && hadResumed(excuse, wait))
+                continue;
             found = Optional.of(excuse);
             deadline = excuse.deadlineMicros();
         }
         return role().kind() == ClientKind.ORDERED ? behindFailures(wait, found) : found;
+    }
+
+    /// Returns whether the queue had delivered again between the fault and the wait, so that its pull was not lost
+    /// then.
+    private boolean hadResumed(Excuse excuse, MessageWait wait) {
+        return reader.hasCall(wait.queue(), excuse.fromMicros + IN_FLIGHT_MICROS, wait.fromMicros());
     }
 
     private List<Excuse> candidates(MessageWait wait) {

@@ -111,6 +111,19 @@ final class DelayJudgeTest {
     }
 
     @Test
+    void a_lost_pull_excuses_nothing_once_its_queue_has_delivered_again() {
+        assertDeadline(
+                () -> {
+                    var script = after("kill", ClientLibrary.JAVA_4, ClientKind.BROADCASTING);
+                    script.send("m-0", 110);
+                    script.consume("m-0", 110);
+                    return script;
+                },
+                125,
+                128);
+    }
+
+    @Test
     void a_leader_change_does_not_prolong_the_excuse_for_a_crashed_consumers_lock() {
         assertDeadline(
                 () -> {
