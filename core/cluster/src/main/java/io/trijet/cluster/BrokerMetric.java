@@ -30,7 +30,7 @@ public enum BrokerMetric implements Metric {
     PULLS_TOO_MANY(Unit.COUNT, "Pulls rejected: too many waiting."),
     POPPED_INVISIBLE(Kind.GAUGE, Unit.COUNT, "Unacknowledged popped messages on broker names led here."),
     POP_RENEWALS(Unit.COUNT, "Invisibility renewals for version 5 push consumers."),
-    POP_RELEASED(Unit.COUNT, "Popped messages released early: their version 5 consumer left or never received them."),
+    POP_RELEASED(Unit.COUNT, "Popped messages released early: their consumer left or never received them."),
     POP_SKIPPED(Unit.COUNT, "Messages that POP filters skipped."),
     POPPED_GONE(Unit.COUNT, "Popped messages deleted by retention before acknowledgement."),
     MESSAGES_SENT_BACK(Unit.COUNT, "Failed messages stored for retry."),
