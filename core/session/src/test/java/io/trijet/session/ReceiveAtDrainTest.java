@@ -78,6 +78,24 @@ final class ReceiveAtDrainTest {
         assertThat(new TestClient(cluster, 2, "worker").acknowledge(message)).isEqualTo(Code.OK);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void a_pop_that_is_not_committed_when_its_leader_drains_reaches_its_consumer(int node) {
+        assertThat(rival.receive()).isEmpty();
+        rival.send(1);
+        long slowNanos = Duration.ofMillis(150).toNanos();
+        for (int slow = 0; slow < 2; slow++) cluster.node(slow).machine().disk().fsyncTakes(slowNanos, slowNanos);
+        var worker = new TestClient(cluster, node, "worker");
+        var receive = worker.begin(polling(true), Duration.ofSeconds(18));
+        cluster.await(() -> cluster.count(BrokerMetric.MESSAGES_OUT) == 1);
+        var begun = cluster.now();
+
+        drain(0);
+
+        assertThat(shown(worker.messages(receive))).containsExactly("0/1");
+        assertThat(cluster.now().minus(begun)).isLessThan(Duration.ofSeconds(3));
+    }
+
     @Test
     void a_later_receive_is_rejected_at_once() {
         drain(1);
