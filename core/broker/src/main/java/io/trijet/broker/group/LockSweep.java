@@ -110,10 +110,11 @@ final class LockSweep {
         }
     }
 
-    /// Returns false while nothing can be committed, because the owner could then not renew a lock with a logged age.
+    /// Returns true only in `raft`. A lock with a logged age cannot be renewed without a commit, and a master may lead
+    /// for hours without the slave that it needs for one.
     private boolean mayLogAges() {
         return parts.level().current() >= FeatureLevel.LOCK_AGES
-                && !parts.leadership().lacksReplica();
+                && context.config().electsLeaders();
     }
 
     private void propose(StateChange change) {

@@ -144,6 +144,22 @@ final class LockExpiryTest {
         assertThat(single.isFree()).isFalse();
     }
 
+    /// A drain of the slave disconnects the owner, whose next heartbeat is up to 30 s away.
+    @Test
+    void an_owner_that_was_disconnected_renews_its_lock_while_a_master_has_no_slave() {
+        var pair = new LockWorld(ConsumerWorld.of(ReplicationMode.SYNC, 2));
+        var master = pair.nodes.leader();
+        var slave = pair.nodes.node(master == pair.nodes.node(0) ? 1 : 0);
+        var before = pair.join("owner", slave);
+        assertThat(before.lock()).isTrue();
+        before.line.hangUp();
+        pair.passSeconds(3);
+        slave.kill();
+        pair.passSeconds(15);
+
+        assertThat(pair.join("owner", master).lock()).isTrue();
+    }
+
     @Test
     void timely_renewals_and_expired_locks_write_nothing() {
         lock();
