@@ -25,6 +25,11 @@ record PullValidation(StaleOffsets stale, ConsumerOffsets offsets, PullableQueue
             stale.lookedUp(pulling.client(), pulling.queue, range.next());
             return new OffsetRule.Verdict.Moved(range.next());
         }
+        if (followsFailedQuery(pulling) && queues.isLeading()) {
+            var committed = offsets.committed(pull.group(), pulling.queue);
+            if (committed.isPresent())
+                return new OffsetRule.Verdict.Moved(Math.clamp(committed.getAsLong(), range.min(), range.next()));
+        }
         boolean isChecked = isChecked(pulling);
         if (isChecked) {
             boolean isPush = isLongPoll(pulling) && !PullSysFlag.has(pull.sysFlag(), PullSysFlag.LITE_PULL);
@@ -43,6 +48,12 @@ record PullValidation(StaleOffsets stale, ConsumerOffsets offsets, PullableQueue
     /// of the queue.
     private static boolean meansLatest(long offset, long end) {
         return offset > end && (offset == Long.MAX_VALUE || offset == Integer.MAX_VALUE);
+    }
+
+    /// Returns true for a long poll at -1. An ordered Java 4.9 consumer sends it if the offset query before its first
+    /// pull has failed, and then commits the offset to which it is moved.
+    private static boolean followsFailedQuery(PendingPull pulling) {
+        return pulling.pull.queueOffset() == -1 && isLongPoll(pulling);
     }
 
     private OffsetRule.Verdict rewound(long offset) {

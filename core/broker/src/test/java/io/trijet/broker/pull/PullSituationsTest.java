@@ -126,6 +126,18 @@ final class PullSituationsTest {
     }
 
     @Test
+    void a_consumer_whose_offset_query_has_failed_is_moved_to_its_groups_offset() {
+        for (int i = 0; i < 3; i++) world.send("T", 1, "m" + i);
+        var commit = Fields.of("consumerGroup", "g", "topic", "T", "queueId", "1", "commitOffset", "2");
+        world.ask(world.leader(), consumer, RequestCode.UPDATE_CONSUMER_OFFSET, commit);
+
+        var answer = ask(pull("g", "T", 1, -1));
+
+        assertThat(answer.code()).isEqualTo(ResponseCode.PULL_OFFSET_MOVED);
+        assertThat(number(answer, "nextBeginOffset")).isEqualTo(2);
+    }
+
+    @Test
     void a_topic_that_nobody_subscribed_is_rejected() {
         world.createTopic("U", 4);
         assertThat(ask(pull("g", "U", 0, 0)).code()).isEqualTo(ResponseCode.SUBSCRIPTION_NOT_EXIST);
