@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.cluster.config.NameServerSettings;
 import io.trijet.cluster.config.PublicAddress;
+import io.trijet.environment.MemoryAccount;
+import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
@@ -86,7 +88,11 @@ final class StalledConsumersTest {
     }
 
     private static void commit(TestClient client) {
-        var fields = Fields.of("consumerGroup", "g", "topic", "T", "queueId", "0", "commitOffset", "1");
+        commit(client, 0);
+    }
+
+    private static void commit(TestClient client, int queueId) {
+        var fields = Fields.of("consumerGroup", "g", "topic", "T", "queueId", "" + queueId, "commitOffset", "1");
         client.send(RequestCode.UPDATE_CONSUMER_OFFSET, fields, Response.NO_BODY, Frame.ONE_WAY);
     }
 
@@ -106,6 +112,15 @@ final class StalledConsumersTest {
                 "properties":{%s},"statusTable":{"T":{"consumeRT":%s}}}""".formatted(lastPullMillis, properties, listenerMillis);
     }
 
+    /// Returns the status of an ordered consumer that has stopped consuming a queue during a listener call.
+    private static String statusWithDroppedQueue() {
+        return withQueueField(status(ORDERED, 7, 1), "droped", true);
+    }
+
+    private static String withQueueField(String status, String name, Object value) {
+        return status.replace("\"lastPullTimestamp\"", "\"%s\":%s,\"lastPullTimestamp\"".formatted(name, value));
+    }
+
     /// Lets time pass while the client answers each query for its status, and returns the number of notifications.
     private int run(TestClient client, long millis, LongFunction<String> nthStatus) {
         int notificationCount = 0;
@@ -122,6 +137,37 @@ final class StalledConsumersTest {
 
     private int runStalled(TestClient client, long millis) {
         return run(client, millis, _ -> status(PUSH, 7, 1));
+    }
+
+    /// Returns an ordered consumer that has been omitted, and has committed its queue in order to give it up.
+    private TestClient orderedAndOmitted() {
+        registered();
+        var client = connect();
+        commit(client);
+        run(client, 1500, _ -> status(ORDERED, 7, 1));
+        assertThat(members(client)).doesNotContain("c1");
+        commit(client);
+        return client;
+    }
+
+    /// Lets a consumer with a dropped queue run until its next notification, and returns the members that it then gets.
+    private List<String> membersAtNextRebalance(TestClient client) {
+        for (int i = 0; i < 100; i++) if (run(client, 10, _ -> statusWithDroppedQueue()) > 0) return members(client);
+        throw new AssertionError("the consumer was not notified");
+    }
+
+    private MemoryBudget memory() {
+        return cluster.node(1).broker().parts().environment().memory();
+    }
+
+    private long freeBytes() {
+        return memory().limitBytes(MemoryShare.CLIENTS) - memory().usedBytes(MemoryShare.CLIENTS);
+    }
+
+    private MemoryAccount leaveFree(long bytes) {
+        var others = memory().open(MemoryShare.CLIENTS);
+        others.reserve(freeBytes() - bytes);
+        return others;
     }
 
     private long restartCount() {
@@ -227,6 +273,66 @@ final class StalledConsumersTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"0, 1", "-1, 0"})
+    void a_consumer_is_restarted_only_if_it_has_an_offset_to_resume_at(long offset, long restarts) {
+        var client = connect();
+        commit(client);
+
+        run(client, 3000, _ -> withQueueField(status(PUSH, 7, 1), "commitOffset", offset));
+
+        assertThat(restartCount()).isEqualTo(restarts);
+    }
+
+    @Test
+    void an_ordered_consumer_is_omitted_until_a_long_listener_call_lets_it_give_up_its_queue() {
+        var client = orderedAndOmitted();
+
+        run(client, 2000, _ -> statusWithDroppedQueue());
+        assertThat(membersAtNextRebalance(client)).doesNotContain("c1");
+
+        assertThat(run(client, 2000, _ -> status(ORDERED, 7, 1))).isBetween(3, 4);
+        assertThat(members(client)).containsExactly("c1");
+        assertThat(restartCount()).isOne();
+    }
+
+    @Test
+    void a_listener_that_hangs_does_not_keep_an_ordered_consumer_from_its_other_queues() {
+        var client = orderedAndOmitted();
+
+        run(client, 5000, _ -> statusWithDroppedQueue());
+
+        assertThat(membersAtNextRebalance(client)).containsExactly("c1");
+    }
+
+    @Test
+    void watches_leave_half_of_the_free_memory_to_the_clients_that_reconnect() {
+        var client = connect();
+        leaveFree(1 << 20);
+
+        for (int queueId = 0; queueId < 2500; queueId++) {
+            commit(client, queueId);
+            if (queueId % 100 == 0) cluster.pass(Duration.ofMillis(1));
+        }
+        cluster.pass(Duration.ofMillis(10));
+
+        assertThat(freeBytes()).isBetween(512L << 10, 768L << 10);
+    }
+
+    @Test
+    void a_consumer_whose_pull_found_no_room_in_the_watch_is_left_alone() {
+        registered();
+        var client = connect();
+        var others = leaveFree(100 << 10);
+        pull(client);
+        cluster.pass(Duration.ofMillis(100));
+        others.set(0);
+
+        commit(client);
+
+        assertThat(runStalled(client, 3000)).isZero();
+    }
+
+    @ParameterizedTest
     @ValueSource(
             strings = {"\"PROP_CONSUME_TYPE\":\"CONSUME_ACTIVELY\"", PUSH + ",\"messageModel\":\"BROADCASTING\"", "]"})
     void other_kinds_of_consumer_and_malformed_reports_are_left_alone(String properties) {
@@ -240,7 +346,7 @@ final class StalledConsumersTest {
     @Test
     void a_connection_is_watched_only_while_pulls_may_be_lost_and_then_holds_no_memory() {
         var client = connect();
-        var memory = cluster.node(1).broker().parts().environment().memory();
+        var memory = memory();
         long before = memory.usedBytes(MemoryShare.CLIENTS);
         commit(client);
         cluster.pass(Duration.ofSeconds(1));

@@ -27,6 +27,10 @@ import org.slf4j.LoggerFactory;
 /// from the member list that it requests on this connection. It commits and gives up its queues, and takes them again
 /// at the next notification. It asks a random broker name for each topic, so it is notified until it has asked here.
 /// Other members see no change. See decision 131.
+///
+/// An ordered consumer cannot give up a queue during a long listener call. Unless a later rebalance omits it too, it
+/// neither releases nor pulls that queue for two minutes (RocketMQ: `removeUnnecessaryMessageQueue`). So it is listed
+/// again only once its status shows no such queue.
 final class PullRestart {
     private static final Logger logger = LoggerFactory.getLogger(PullRestart.class);
 
@@ -43,8 +47,8 @@ final class PullRestart {
 
     private static final long REJOIN_INTERVAL_NANOS = 700_000_000L;
 
-    /// The slowest listener of an ordered consumer that is restarted. If a call outlasts a rebalance by a second, the
-    /// client neither gives up that queue nor pulls it for two minutes (RocketMQ: `removeUnnecessaryMessageQueue`).
+    /// The slowest average listener call of an ordered consumer that is restarted. A slower one is too likely to have a
+    /// call that outlasts `MAX_OMITTED_NANOS`.
     private static final double MAX_ORDERED_LISTENER_MILLIS = 200;
 
     /// The consumer of a group at a connection. `isRegistered` returns whether the connection has sent a heartbeat.
@@ -68,6 +72,10 @@ final class PullRestart {
 
     private boolean needsHeartbeat;
     private Phase phase = Phase.CONFIRMING;
+
+    private boolean isOrdered;
+    /// Whether a listener call has kept the consumer from giving up a queue. Cleared while its status is requested.
+    private boolean hasDroppedQueue;
 
     private PullRestart(ShardContext context, ClientPushes pushes, Target target, Runnable whenEnded) {
         this.context = context;
@@ -101,7 +109,7 @@ final class PullRestart {
 
     /// Returns whether a member list that is sent now must omit the consumer, and if so records that one has.
     boolean omitsClient() {
-        if (!isOmitting() || !isStalled()) return false;
+        if (!isOmitting() || !(isStalled() || hasDroppedQueue)) return false;
         phase = Phase.OMITTED;
         return true;
     }
@@ -127,14 +135,24 @@ final class PullRestart {
     /// Passes the consumer's status to `then`, or ends if it needs no restart, or cannot be restarted safely.
     private void askStatus(Consumer<PullActivity> then) {
         if (phase != Phase.CONFIRMING) return;
-        Consumer<Optional<Response>> whenKnown = response -> {
+        if (!isStalled()) {
+            end();
+            return;
+        }
+        requestStatus(status -> {
             if (phase == Phase.CONFIRMING)
-                response.flatMap(PullRestart::activityOf)
-                        .filter(PullRestart::isRestartable)
-                        .ifPresentOrElse(then, this::end);
-        };
-        var push = Push.askRunningInfo(target.group);
-        if (!isStalled() || !pushes.requestOfSender(target.connection, push, STATUS_TIMEOUT_NANOS, whenKnown)) end();
+                status.filter(PullRestart::isRestartable).ifPresentOrElse(then, this::end);
+        });
+    }
+
+    /// Requests the consumer's status. `whenKnown` gets empty if the request fails.
+    private void requestStatus(Consumer<Optional<PullActivity>> whenKnown) {
+        boolean isSent = pushes.requestOfSender(
+                target.connection,
+                Push.askRunningInfo(target.group),
+                STATUS_TIMEOUT_NANOS,
+                response -> whenKnown.accept(response.flatMap(PullRestart::activityOf)));
+        if (!isSent) whenKnown.accept(Optional.empty());
     }
 
     private static Optional<PullActivity> activityOf(Response response) {
@@ -147,12 +165,15 @@ final class PullRestart {
         }
     }
 
+    /// A consumer that lacks an offset would start at its queue's end again, and skip what has arrived since its start.
     private static boolean isRestartable(PullActivity consumer) {
         return consumer.isClusteringPush()
+                && !consumer.lacksOffset()
                 && (!consumer.isOrdered() || consumer.listenerMillis() <= MAX_ORDERED_LISTENER_MILLIS);
     }
 
     private void onFirstStatus(PullActivity first) {
+        isOrdered = first.isOrdered();
         if (isUnregistered()) {
             omit();
             return;
@@ -185,12 +206,27 @@ final class PullRestart {
 
     private void notifyUntilGivenUp(long deadlineNanos) {
         if (!isOmitting()) return;
-        if (isStalled() && context.clock().nanos() - deadlineNanos < 0) {
-            notifyConsumer();
-            context.after(STEP_NANOS, () -> notifyUntilGivenUp(deadlineNanos));
-        } else {
-            rejoin(REJOIN_NOTIFICATIONS);
-        }
+        boolean hasTime = context.clock().nanos() - deadlineNanos < 0;
+        if (hasTime && isStalled()) notifyAgain(deadlineNanos);
+        else if (hasTime && isOrdered && phase == Phase.OMITTED) awaitListeners(deadlineNanos);
+        else rejoin(REJOIN_NOTIFICATIONS);
+    }
+
+    private void notifyAgain(long deadlineNanos) {
+        notifyConsumer();
+        context.after(STEP_NANOS, () -> notifyUntilGivenUp(deadlineNanos));
+    }
+
+    /// Omits an ordered consumer again if a listener call has kept it from giving up a queue. It is listed while its
+    /// status is requested, so that it drops no further queue unseen.
+    private void awaitListeners(long deadlineNanos) {
+        hasDroppedQueue = false;
+        requestStatus(status -> {
+            if (!isOmitting()) return;
+            hasDroppedQueue = status.filter(PullActivity::hasDroppedQueue).isPresent();
+            if (hasDroppedQueue) notifyAgain(deadlineNanos);
+            else rejoin(REJOIN_NOTIFICATIONS);
+        });
     }
 
     private void rejoin(int notificationCount) {

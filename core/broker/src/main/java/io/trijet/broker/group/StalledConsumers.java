@@ -36,6 +36,8 @@ public final class StalledConsumers implements NewConnections.Observer {
         final Map<GroupQueue, Boolean> isPulled = new HashMap<>();
         final Map<String, PullRestart> restarts = new HashMap<>();
         long bytes;
+        /// Set once a queue has found no room. A later commit of an unknown queue is then no sign of a stall.
+        boolean isFull;
     }
 
     private final ShardContext context;
@@ -87,11 +89,13 @@ public final class StalledConsumers implements NewConnections.Observer {
         return known == null || known.version() < pull.subscriptionVersion();
     }
 
-    /// Adds the queue to the watch, if there is room. Returns whether it is there.
+    /// Adds the queue to the watch, if there is room. Returns whether it is there. All watches together take at most
+    /// half of the free memory, because the clients that reconnect with them need it to register and to pull.
     private boolean remembers(Watch watch, GroupQueue key) {
         if (watch.isPulled.containsKey(key)) return true;
         int bytes = QUEUE_BYTES + 2 * (key.group.length() + key.queue.topic().length());
-        if (!memory.hasRoom(bytes + LEFT_BYTES)) return false;
+        watch.isFull |= !memory.hasRoom(bytes + LEFT_BYTES + memory.heldBytes());
+        if (watch.isFull) return false;
         memory.reserve(bytes);
         watch.bytes += bytes;
         watch.isPulled.put(key, false);

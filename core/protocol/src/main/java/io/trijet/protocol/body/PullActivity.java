@@ -11,10 +11,14 @@ import java.util.TreeMap;
 ///
 /// `lastPullMillis` has, for each queue that the consumer holds, the time on its own clock at which it last sent or
 /// postponed a pull. `listenerMillis` is the average duration of a listener call, for the topic where that is longest.
+/// `hasDroppedQueue` is set if it holds a queue that it has stopped consuming, but has not given up yet.
+/// `lacksOffset` is set if it holds one for which neither it nor the broker has an offset.
 public record PullActivity(
         boolean isClusteringPush,
         boolean isOrdered,
         double listenerMillis,
+        boolean hasDroppedQueue,
+        boolean lacksOffset,
         SortedMap<MessageQueue, Long> lastPullMillis) {
     public PullActivity {
         lastPullMillis = Collections.unmodifiableSortedMap(new TreeMap<>(lastPullMillis));
@@ -26,11 +30,14 @@ public record PullActivity(
         var listenerMillis = status.values(
                 "statusTable",
                 topic -> JsonObject.asObject("statusTable", topic).decimal("consumeRT", 0));
+        var queues = status.values("mqTable", queue -> JsonObject.asObject("mqTable", queue));
         return new PullActivity(
                 "CONSUME_PASSIVELY".equals(properties.get("PROP_CONSUME_TYPE"))
                         && !"BROADCASTING".equals(properties.get("messageModel")),
                 Boolean.parseBoolean(properties.get("PROP_CONSUMEORDERLY")),
                 listenerMillis.stream().reduce(0.0, Math::max),
+                queues.stream().anyMatch(queue -> queue.bool("droped", false)),
+                queues.stream().anyMatch(queue -> queue.number("commitOffset", 0) < 0),
                 QueueTables.read(
                         status,
                         "mqTable",
