@@ -10,6 +10,8 @@ import io.trijet.replication.detector.FailureDetector;
 import io.trijet.replication.site.NodeSite;
 import io.trijet.shard.view.NodeView;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /// A node's answers to the health checks of load balancers. Thread-safe; it uses no lane, because it must answer even
@@ -67,6 +69,8 @@ public final class HealthChecks {
     private final FailureDetector detector;
     private final NodeSite site;
     private final FirstReadiness firstReadiness;
+    /// The shards in which this node has been ready without a replica. One that it gains later is not awaited.
+    private final Set<String> exemptShards = ConcurrentHashMap.newKeySet();
 
     public HealthChecks(
             NodeConfig config,
@@ -89,11 +93,21 @@ public final class HealthChecks {
 
     /// Answers the probe that a Kubernetes Service and disruption budget follow: whether the node accepts clients
     /// and has caught up. A Service has no fallback, so nothing that may affect all nodes at once counts, such as a
-    /// leaderless shard or a missing zone.
+    /// leaderless shard, a missing zone or a new replica.
     public Verdict service() {
+        var verdict = readiness();
+        if (verdict.isUp())
+            for (var name : config.shards())
+                if (!config.nodes().hasReplica(config.shardNumber(name), config.self())) exemptShards.add(name);
+        return verdict;
+    }
+
+    private Verdict readiness() {
         var verdict = admission();
         if (!verdict.isUp()) return verdict;
-        var shards = view.get().shards().stream().map(NodeView.ShardView::replication);
+        var shards = view.get().shards().stream()
+                .filter(shard -> !exemptShards.contains(shard.name()))
+                .map(NodeView.ShardView::replication);
         return CatchUpRule.awaitedShard(shards.toList())
                 .map(name -> Verdict.down(name + " has not been in sync on this node since it started:"
                         + " wait, and do not stop another node meanwhile"))

@@ -61,6 +61,8 @@ final class ShardReplica implements Replication.Listener {
     private boolean draining;
     // Whether the log was reset for a snapshot install whose broker state has not been restored yet.
     private boolean awaitsState;
+    // Whether a snapshot has interrupted this replica's service, and the leader serves its clients until that resumes.
+    private boolean isRebuilding;
 
     ShardReplica(ShardParts parts) {
         this.parts = parts;
@@ -86,12 +88,13 @@ final class ShardReplica implements Replication.Listener {
                 guard,
                 paused,
                 this::isServing,
+                () -> isRebuilding,
                 parts.indexer()::position,
                 new ReplicaOffsets(
                         services.state().machine()::state,
                         services.state().forks(),
                         services.storage().queues()));
-        views = new ViewPublisher(parts, this::isServing);
+        views = new ViewPublisher(parts, this::acceptsClients);
         // The first shard publishes the topic metadata that the other shards need.
         if (!context.isFirst()) catalog.listen(() -> context.lane().post(this::catalogChanged));
     }
@@ -135,6 +138,13 @@ final class ShardReplica implements Replication.Listener {
         services.storage().housekeeping().start();
         parts.features().forEach(Feature::start);
         views.start();
+    }
+
+    private boolean acceptsClients() {
+        return isServing()
+                || (isRebuilding
+                        && !draining
+                        && !services.replication().recovery().isSuperseded());
     }
 
     private boolean isServing() {
@@ -187,6 +197,7 @@ final class ShardReplica implements Replication.Listener {
     private void indexed() {
         backlog.changed();
         publishCatalog();
+        if (isRebuilding && isServing()) isRebuilding = false;
         requests.progressed();
     }
 
@@ -262,6 +273,8 @@ final class ShardReplica implements Replication.Listener {
     @Override
     public void emptied(long position) {
         logger.warn("emptied={} broker={} node={}", position, context.name(), self);
+        // No other node can stand in for the first shard, which holds this node's topics and users.
+        isRebuilding |= isServing() && !context.isFirst() && context.config().electsLeaders();
         awaitsState = true;
         if (context.isFirst()) catalog.truncated(0);
         stopLeading();

@@ -71,6 +71,7 @@ public final class RequestProcessor {
     private final RequestMemory oversized;
 
     private final BooleanSupplier isServing;
+    private final BooleanSupplier isRebuilding;
     private final LongSupplier indexedEnd;
     private final ReplicaOffsets offsets;
     private final Clock clock;
@@ -89,6 +90,7 @@ public final class RequestProcessor {
             RequestGuard guard,
             PausedRequests paused,
             BooleanSupplier isServing,
+            BooleanSupplier isRebuilding,
             LongSupplier indexedEnd,
             ReplicaOffsets offsets) {
         this.offsets = offsets;
@@ -99,6 +101,7 @@ public final class RequestProcessor {
         this.leadership = leadership;
         this.elsewhere = elsewhere;
         this.isServing = isServing;
+        this.isRebuilding = isRebuilding;
         this.handlers = handlers;
         clock = context.clock();
         meter = context.meter();
@@ -225,12 +228,12 @@ public final class RequestProcessor {
     }
 
     /// Returns true if this node stores the shard's messages. A leader always does, even if its replica is being
-    /// moved: it remains the leader until the new voters have caught up, which may take hours.
+    /// moved: it remains the leader until the new voters have caught up, which may take hours. A replica that is
+    /// being rebuilt from a snapshot counts as none.
     private boolean keepsMessages() {
-        return leadership.isHere()
-                || context.config()
-                        .nodes()
-                        .hasReplica(context.number(), context.config().self());
+        if (leadership.isHere()) return true;
+        var config = context.config();
+        return !isRebuilding.getAsBoolean() && config.nodes().hasReplica(context.number(), config.self());
     }
 
     /// Handles a request on this node. Some requests cannot be served until a new leader has committed the first
