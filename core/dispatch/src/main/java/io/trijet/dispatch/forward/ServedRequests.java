@@ -29,7 +29,7 @@ final class ServedRequests {
 
     /// How long a pop can be cancelled after its deadline, which allows for the switch to a relay.
     private static final long CANCELLABLE_NANOS = 10_000_000_000L;
-    /// The number of one member's latest pops that can be cancelled.
+    /// The number of one member's pops above which those that have their response are forgotten.
     private static final Tunable MAX_CANCELLABLE = new Tunable("ServedRequests.MAX_CANCELLABLE", 2048, 64);
 
     /// A request in progress. The forwarding node waits for its response until `endNanos`.
@@ -44,7 +44,7 @@ final class ServedRequests {
     private final RequestFrames frames;
     private final Map<NodeId, SeenRequests> seen = new HashMap<>();
     private final ArrayDeque<Served> served = new ArrayDeque<>();
-    /// Each member's latest pops, oldest first, including those that have their response.
+    /// Each member's waiting pops, and its latest ones that have their response.
     private final Map<NodeId, SequencedMap<RequestId, Served>> pops = new HashMap<>();
 
     private final int maxCancellable;
@@ -91,7 +91,16 @@ final class ServedRequests {
         if (!isPop) return;
         var latest = pops.computeIfAbsent(connection.via(), _ -> new LinkedHashMap<>());
         latest.put(new RequestId(request.boot(), request.id()), one);
-        if (latest.size() > maxCancellable) latest.pollFirstEntry();
+        trim(latest);
+    }
+
+    /// Forgets the oldest pops, but keeps those that still wait. It examines two for each new one, so the map shrinks
+    /// again after a peak.
+    private void trim(SequencedMap<RequestId, Served> latest) {
+        for (int i = 0; i < 2 && latest.size() > maxCancellable; i++) {
+            var oldest = latest.pollFirstEntry();
+            if (!oldest.getValue().connection.isEnded()) latest.put(oldest.getKey(), oldest.getValue());
+        }
     }
 
     /// Ends a pop's wait, or has the messages of its response taken back.
