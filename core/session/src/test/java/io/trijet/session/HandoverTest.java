@@ -24,6 +24,7 @@ import io.trijet.session.call.Times;
 import io.trijet.shard.request.InternalConnection;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,6 +115,29 @@ final class HandoverTest {
 
         assertThat(rivalGets(18)).isEmpty();
         assertThat(new TestClient(cluster, 1, "worker").acknowledge(message)).isEqualTo(Code.OK);
+    }
+
+    @Test
+    void a_confirmation_does_not_wait_behind_the_renewals_of_other_messages() {
+        var request = join(Kind.PUSH).setBatchSize(32).setLongPollingTimeout(Times.duration(1000));
+        var worker = new TestClient(cluster, 0, "worker").withStream();
+        var batch = Collections.nCopies(1024, worker.message(TOPIC, _ -> {}));
+        for (int i = 0; i < 8; i++)
+            assertThat(worker.send(batch).getStatus().getCode()).isEqualTo(Code.OK);
+        for (int held = 0; held < 8192; ) {
+            var messages = worker.receive(request.setAttemptId("a" + held));
+            assertThat(messages).as("after " + held).isNotEmpty();
+            held += messages.size();
+        }
+        rival.send(1);
+        long slowNanos = Duration.ofMillis(700).toNanos();
+        for (int slow = 1; slow < 3; slow++) cluster.node(slow).machine().disk().fsyncTakes(slowNanos, slowNanos);
+        cluster.await(() -> cluster.count(BrokerMetric.POP_RENEWALS) >= 8192);
+
+        assertThat(worker.receive(request.setAttemptId("last"))).hasSize(1);
+
+        assertThat(rivalGets(7)).isEmpty();
+        assertThat(cluster.count(BrokerMetric.MESSAGES_OUT)).isEqualTo(8192 + 1);
     }
 
     @Test
@@ -241,9 +265,16 @@ final class HandoverTest {
         assertThat(cluster.count(BrokerMetric.POP_RELEASED)).isEqualTo(1);
     }
 
-    @Test
-    void a_forwarded_pop_stops_waiting_when_its_client_has_gone() {
-        beginWaiting(new TestClient(cluster, 1, "worker"), join(Kind.PUSH)).cancel();
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2100})
+    void a_forwarded_pop_stops_waiting_when_its_client_has_gone(int laterPops) {
+        var receive = beginWaiting(new TestClient(cluster, 1, "worker"), join(Kind.PUSH));
+        var busy = new TestClient(cluster, 1, "busy");
+        for (int i = 0; i < laterPops; i++)
+            busy.begin(TestClient.receiving(TOPIC).build(), TestClient.TIMEOUT);
+        cluster.pass(MOMENT.multipliedBy(4));
+
+        receive.cancel();
         cluster.pass(MOMENT);
 
         rival.send(1);

@@ -2,18 +2,22 @@
 package io.trijet.session.receive;
 
 import io.trijet.environment.MemoryAccount;
+import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.BatchAck;
+import io.trijet.session.call.BrokerRequests;
 import io.trijet.session.call.Caller;
 import io.trijet.session.call.SessionLane;
 import io.trijet.shard.state.Delivery;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
-import java.util.function.Function;
 
 /// Confirms to the leader that offered messages were sent to their consumer. An offer that this node does not confirm
 /// lapses, and its messages are delivered again as the same attempt. Owned by the session lane.
@@ -39,21 +43,22 @@ final class Confirmations {
     }
 
     private final SessionLane lane;
-    private final Function<UnackedMessage, InvisibleTimeChanges> changes;
+    private final BrokerRequests broker;
     private final BiPredicate<Caller, String> isMember;
+    private final MemoryBudget budget;
     private final MemoryAccount memory;
     private final Set<UnackedMessage> unconfirmed = new HashSet<>();
+    /// The confirmations by broker name. They do not share the queue of the renewals, which may wait longer than an
+    /// offer lasts.
+    private final Map<String, InvisibleTimeChanges> queues = new HashMap<>();
 
     /// Creates the instance. `isMember` returns whether a client is registered in a group on any node.
-    Confirmations(
-            SessionLane lane,
-            Function<UnackedMessage, InvisibleTimeChanges> changes,
-            BiPredicate<Caller, String> isMember,
-            MemoryAccount memory) {
+    Confirmations(SessionLane lane, BrokerRequests broker, BiPredicate<Caller, String> isMember, MemoryBudget budget) {
         this.lane = lane;
-        this.changes = changes;
+        this.broker = broker;
         this.isMember = isMember;
-        this.memory = memory;
+        this.budget = budget;
+        memory = budget.open(MemoryShare.REQUESTS);
     }
 
     void onSent(Receive receive, List<UnackedMessage> messages) {
@@ -96,7 +101,9 @@ final class Confirmations {
         }
         var handle = offer.first().handle();
         var request = new Request.ConfirmOffers(new BatchAck(handle.broker(), entries), handle.invisibleMillis());
-        changes.apply(offer.first()).submit(offer.caller, () -> request, result -> {
+        var queue =
+                queues.computeIfAbsent(handle.broker(), name -> new InvisibleTimeChanges(lane, broker, name, budget));
+        queue.submit(offer.caller, () -> request, result -> {
             if (result.code() == ResponseCode.SUCCESS || lane.nanos() - offer.sentNanos >= OFFER_NANOS) end(offer);
             else lane.after(RETRY_NANOS, () -> confirm(offer));
         });

@@ -14,9 +14,9 @@ import java.util.ArrayDeque;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Submits the renewals and releases of one shard's messages in order, a limited number at a time. All messages of all
-/// consumers can be due in the same second, and a request takes several times the memory of a held message. Owned by
-/// the session lane.
+/// Submits changes of the invisible times of one shard's messages in order, a limited number at a time. All messages of
+/// all consumers can be due in the same second, and a request takes several times the memory of a held message. Owned
+/// by the session lane.
 final class InvisibleTimeChanges {
     static final Tunable MAX_IN_FLIGHT = new Tunable("InvisibleTimeChanges.MAX_IN_FLIGHT", 512, 2);
     /// The maximum time a change waits in the queue before it fails; shorter than the interval between renewals.

@@ -58,7 +58,7 @@ public final class Renewals {
         this.lane = lane;
         this.broker = broker;
         this.memberships = memberships;
-        confirmations = new Confirmations(lane, this::changesOf, this::isMember, budget.open(MemoryShare.REQUESTS));
+        confirmations = new Confirmations(lane, broker, this::isMember, budget);
     }
 
     Confirmations confirmations() {
