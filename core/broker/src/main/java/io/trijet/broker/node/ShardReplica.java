@@ -61,7 +61,7 @@ final class ShardReplica implements Replication.Listener {
     private boolean draining;
     // Whether the log was reset for a snapshot install whose broker state has not been restored yet.
     private boolean awaitsState;
-    // Whether a snapshot has interrupted this replica's service, and the leader serves its clients until that resumes.
+    // Whether this replica is new and gets a snapshot, so that the leader serves its clients meanwhile.
     private boolean isRebuilding;
 
     ShardReplica(ShardParts parts) {
@@ -273,8 +273,10 @@ final class ShardReplica implements Replication.Listener {
     @Override
     public void emptied(long position) {
         logger.warn("emptied={} broker={} node={}", position, context.name(), self);
-        // No other node can stand in for the first shard, which holds this node's topics and users.
-        isRebuilding |= isServing() && !context.isFirst() && context.config().electsLeaders();
+        // No other node can stand in for the first shard, which holds this node's topics and users. And a replica
+        // that loses its log may be a voter, whose node must not look ready.
+        boolean isNew = !context.isFirst() && parts.indexer().position() == 0;
+        isRebuilding |= isNew && isServing() && context.config().electsLeaders();
         awaitsState = true;
         if (context.isFirst()) catalog.truncated(0);
         stopLeading();

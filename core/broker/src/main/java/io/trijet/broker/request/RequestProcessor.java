@@ -228,8 +228,8 @@ public final class RequestProcessor {
     }
 
     /// Returns true if this node stores the shard's messages. A leader always does, even if its replica is being
-    /// moved: it remains the leader until the new voters have caught up, which may take hours. A replica that is
-    /// being rebuilt from a snapshot counts as none.
+    /// moved: it remains the leader until the new voters have caught up, which may take hours. A new replica that
+    /// is being built from a snapshot counts as none.
     private boolean keepsMessages() {
         if (leadership.isHere()) return true;
         var config = context.config();
