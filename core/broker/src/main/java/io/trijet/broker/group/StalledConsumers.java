@@ -85,8 +85,8 @@ public final class StalledConsumers implements NewConnections.Observer {
 
     private boolean lacksSubscription(Request.Pull pull) {
         if (PullSysFlag.has(pull.sysFlag(), PullSysFlag.SUBSCRIPTION) || !memberships.isComplete()) return false;
-        var known = memberships.subscriptions(pull.group()).get(pull.topic());
-        return known == null || known.version() < pull.subscriptionVersion();
+        var members = memberships.of(pull);
+        return members == null || !members.knows(pull.topic(), pull.subscriptionVersion());
     }
 
     /// Adds the queue to the watch, if there is room. Returns whether it is there. All watches together take at most

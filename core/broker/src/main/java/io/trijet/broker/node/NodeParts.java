@@ -14,6 +14,7 @@ import io.trijet.controller.foreign.ForeignBrokers;
 import io.trijet.controller.member.DiskReports;
 import io.trijet.controller.member.KnownNodes;
 import io.trijet.dispatch.access.AccessControl;
+import io.trijet.dispatch.client.LapsedSubscriptions;
 import io.trijet.dispatch.client.SharedMemberships;
 import io.trijet.dispatch.forward.Forwarder;
 import io.trijet.dispatch.quota.Quotas;
@@ -112,7 +113,7 @@ public record NodeParts(
                 new NodeRoutes(
                         leads, leaders, addresses, new GrpcAddresses(config), new ForeignBrokers(config, environment)),
                 new NodeClients(
-                        new SharedMemberships(),
+                        new SharedMemberships(new LapsedSubscriptions(environment, first)),
                         new ProducerRoster(new PushPermissions(access)),
                         new ClientOutbox(first)),
                 new ClusterState(

@@ -214,7 +214,7 @@ public final class PullHandler implements Feature {
     }
 
     private PullAdmission.Known known(Request.Pull pull) {
-        var members = memberships.of(pull.group());
+        var members = memberships.of(pull);
         return new PullAdmission.Known(
                 topics.find(pull.topic()),
                 groups.find(pull.group()),

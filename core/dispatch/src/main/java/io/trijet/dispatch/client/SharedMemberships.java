@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.dispatch.client;
 
+import io.trijet.protocol.Request;
 import io.trijet.protocol.body.ConsumerRegistration;
 import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.Subscription;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -26,14 +28,35 @@ public final class SharedMemberships {
             ids = Collections.unmodifiableSortedSet(new TreeSet<>(ids));
             subscriptions = Collections.unmodifiableSortedMap(new TreeMap<>(subscriptions));
         }
+
+        /// Returns whether a member subscribes to the topic with this version of its subscription, or a later one.
+        public boolean knows(String topic, long version) {
+            var subscription = subscriptions.get(topic);
+            return subscription != null && subscription.version() >= version;
+        }
     }
 
     private final Map<String, Members> published = new ConcurrentHashMap<>();
+    private final LapsedSubscriptions lapsed;
     private volatile boolean complete;
+
+    public SharedMemberships(LapsedSubscriptions lapsed) {
+        this.lapsed = lapsed;
+    }
 
     /// Returns the group's members, or null if it has none.
     public @Nullable Members of(String group) {
         return published.get(group);
+    }
+
+    /// Returns the members whose subscription applies to a pull, or null if there are none. They are the current
+    /// ones, unless only a lapsed registration has the pull's version. A version of 0 identifies no registration.
+    public @Nullable Members of(Request.Pull pull) {
+        var members = of(pull.group());
+        long version = pull.subscriptionVersion();
+        if (version == 0 || (members != null && members.knows(pull.topic(), version))) return members;
+        var former = lapsed.of(pull.group());
+        return former != null && former.knows(pull.topic(), version) ? former : members;
     }
 
     /// Returns the group's subscriptions by topic.
@@ -62,9 +85,12 @@ public final class SharedMemberships {
     /// Publishes the group's current members, and returns whether anything changed.
     public boolean publish(String group, ClusterClients known) {
         var first = known.firstMembership(group);
-        if (first == null) return published.remove(group) != null;
-        var members = new Members(known.idsOf(group), first, known.subscriptions(group));
-        return !members.equals(published.put(group, members));
+        var members = first == null ? null : new Members(known.idsOf(group), first, known.subscriptions(group));
+        var before = of(group);
+        if (before != null) lapsed.changed(group, before, members);
+        if (members == null) published.remove(group);
+        else published.put(group, members);
+        return !Objects.equals(before, members);
     }
 
     public void complete(boolean isComplete) {

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.dispatch.client;
+
+import io.trijet.dispatch.client.SharedMemberships.Members;
+import io.trijet.environment.Environment;
+import io.trijet.environment.Lane;
+import io.trijet.environment.MemoryAccount;
+import io.trijet.environment.MemoryShare;
+import io.trijet.protocol.body.MessageModel;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/// Keeps the subscriptions of a broadcasting group for a while after their registrations have ended. Written by the
+/// first shard's lane; any thread may read.
+///
+/// Java 4.9 sends no heartbeat on a new connection, so a consumer that has lost all its connections is registered
+/// nowhere for up to 30 s. A clustering consumer can be made to send one by a rebalance; a broadcasting one cannot.
+public final class LapsedSubscriptions {
+    /// A little longer than the clients' interval between heartbeats.
+    private static final long KEPT_NANOS = 35_000_000_000L;
+
+    /// The estimated heap size of an entry and its timer, excluding names and subscriptions.
+    private static final int ENTRY_BYTES = 600;
+    /// The estimated heap size of a member's id, excluding its characters.
+    private static final int ID_BYTES = 90;
+
+    private record Lapsed(Members members, long bytes, Lane.Timer expiry) {}
+
+    private final Environment environment;
+    private final Lane lane;
+    private final MemoryAccount memory;
+    private final Map<String, Lapsed> byGroup = new ConcurrentHashMap<>();
+
+    /// Creates an empty table. `lane` is the first shard's lane.
+    public LapsedSubscriptions(Environment environment, Lane lane) {
+        this.environment = environment;
+        this.lane = lane;
+        memory = environment.memory().open(MemoryShare.CLIENTS);
+    }
+
+    /// Called when a group's members have changed. `now` is null if none is left.
+    void changed(String group, Members before, @Nullable Members now) {
+        if (before.first().model() != MessageModel.BROADCASTING || covers(now, before)) return;
+        var earlier = of(group);
+        var kept = earlier != null && covers(earlier, before) ? earlier : before;
+        forget(group);
+        long bytes = bytesOf(group, kept);
+        if (!memory.hasRoom(bytes + memory.heldBytes())) return;
+        memory.reserve(bytes);
+        var expiry = lane.at(environment.clock().nanos() + KEPT_NANOS, () -> forget(group));
+        byGroup.put(group, new Lapsed(kept, bytes, expiry));
+    }
+
+    /// Returns the group's members as they were before a subscription lapsed, or null if none has lately.
+    @Nullable
+    Members of(String group) {
+        var lapsed = byGroup.get(group);
+        return lapsed == null ? null : lapsed.members;
+    }
+
+    private static boolean covers(@Nullable Members one, Members other) {
+        return one != null
+                && other.subscriptions().values().stream().allMatch(each -> one.knows(each.topic(), each.version()));
+    }
+
+    private static long bytesOf(String group, Members members) {
+        long bytes = ENTRY_BYTES + 2L * group.length();
+        for (var id : members.ids()) bytes += ID_BYTES + 2L * id.length();
+        for (var subscription : members.first().subscriptions()) bytes += subscription.roughBytes();
+        for (var subscription : members.subscriptions().values()) bytes += subscription.roughBytes();
+        return bytes;
+    }
+
+    private void forget(String group) {
+        var lapsed = byGroup.remove(group);
+        if (lapsed == null) return;
+        lapsed.expiry.cancel();
+        memory.release(lapsed.bytes);
+    }
+}
