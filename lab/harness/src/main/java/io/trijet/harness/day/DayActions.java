@@ -197,7 +197,7 @@ final class DayActions {
         operator.run("node", "copies", "3");
     }
 
-    /// Adds a broker name, and waits until a consumer has received a message from it.
+    /// Adds a broker name, and waits until a remoting consumer has received a message from it.
     private void addBrokerName() throws ClusterException, InterruptedException {
         operator.run("broker", "add", NEW_BROKER_NAME);
         for (var topic :
@@ -205,11 +205,12 @@ final class DayActions {
             if (!topic.equals(DayWorkload.ORDERED))
                 fleet.timeline().add(new RunTimeline.NewQueues(topic, LedgerEntry.nowMicros()));
         if (!Polling.until(USED_WITHIN, POLL, this::isNewBrokerNameUsed))
-            throw new ClusterException("no consumer has received a message from " + NEW_BROKER_NAME, "");
+            throw new ClusterException("no remoting consumer has received a message from " + NEW_BROKER_NAME, "");
     }
 
     private boolean isNewBrokerNameUsed() throws ClusterException {
         return fleet.read().readers().stream()
+                .filter(reader -> reader.role().library() != ClientLibrary.GRPC)
                 .flatMap(reader -> reader.receivedIds().stream().flatMap(id -> reader.calls(id).stream()))
                 .anyMatch(call -> call.queue().startsWith(NEW_BROKER_NAME));
     }

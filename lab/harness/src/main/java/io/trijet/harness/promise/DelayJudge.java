@@ -91,12 +91,12 @@ public record DelayJudge(ClientLedger ledger, RunTimeline timeline) {
         long from = message.dueMicros().orElseThrow();
         var queue = message.ack().orElseThrow().queue();
         for (var call : reader.calls(message.id())) {
-            waits.add(
-                    new MessageWait(stage, role, reader.name(), message.id(), call.queue(), from, call.micros(), true));
+            // A simple consumer reports the queue that it asked for, but a node may respond with messages of any.
+            if (role.kind() != ClientKind.SIMPLE) queue = call.queue();
+            waits.add(new MessageWait(stage, role, reader.name(), message.id(), queue, from, call.micros(), true));
             if (call.succeeded() || (role.deadLetters(message.tag()) && call.attempt() >= role.lastAttempt())) return;
             stage = Stage.RETRY;
             from = call.micros();
-            queue = call.queue();
         }
         waits.add(new MessageWait(stage, role, reader.name(), message.id(), queue, from, nowMicros, false));
     }
