@@ -423,6 +423,14 @@ public final class BrokerNode implements AutoCloseable {
         return config.nodes().list().votersOf(number);
     }
 
+    /// Returns true if this node can answer queries about the shard's queues and groups itself. It cannot without a
+    /// replica, or with a new one that is still being built.
+    public boolean canQueryLocally(String shardName) {
+        int number = config.shardNumber(shardName);
+        return keptElsewhere(shardName).isEmpty()
+                && replicas.all().stream().noneMatch(shard -> shard.number() == number && shard.isRebuilding());
+    }
+
     /// Reads a page of a queue's messages from the local replica.
     public void queuePage(String shardName, QueuePage.Range wanted, QueryCaller<QueuePage> whenRead) {
         replicas.named(shardName).queuePage(wanted, whenRead);

@@ -125,6 +125,16 @@ final class GainedReplicaTest {
     }
 
     @Test
+    void operators_queries_use_the_replica_only_once_it_is_indexed() {
+        setReplicationFactor(cluster.node(0).broker().nodeList(), 0);
+        cluster.until(() -> isIndexing(positions(node)));
+
+        assertThat(node.broker().canQueryLocally(NAMES.get(SHARD))).isFalse();
+        cluster.until(() -> node.broker().canQueryLocally(NAMES.get(SHARD)));
+        assertThat(positions(node).indexedEnd()).isEqualTo(positions(node).safeEnd());
+    }
+
+    @Test
     void its_consumers_get_their_messages_from_the_leader() {
         setReplicationFactor(cluster.node(0).broker().nodeList(), 0);
         cluster.until(() -> isIndexing(positions(node)));

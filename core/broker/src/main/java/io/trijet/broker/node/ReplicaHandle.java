@@ -211,6 +211,11 @@ public final class ReplicaHandle implements ShardEndpoint {
         post(() -> replica.drain(whenDrained));
     }
 
+    /// Returns true while this replica is new, and has not indexed the snapshot's log yet.
+    public boolean isRebuilding() {
+        return replica.isRebuilding();
+    }
+
     public Optional<ShardStatus> status() {
         return replica.views().latest();
     }

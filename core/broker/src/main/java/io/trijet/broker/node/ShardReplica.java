@@ -62,7 +62,7 @@ final class ShardReplica implements Replication.Listener {
     // Whether the log was reset for a snapshot install whose broker state has not been restored yet.
     private boolean awaitsState;
     // Whether this replica is new and gets a snapshot, so that the leader serves its clients meanwhile.
-    private boolean isRebuilding;
+    private volatile boolean isRebuilding;
 
     ShardReplica(ShardParts parts) {
         this.parts = parts;
@@ -105,6 +105,11 @@ final class ShardReplica implements Replication.Listener {
 
     PausedRequests paused() {
         return paused;
+    }
+
+    /// Returns true while this replica is new, and the leader stands in for it. Thread-safe.
+    boolean isRebuilding() {
+        return isRebuilding;
     }
 
     private void catalogChanged() {

@@ -117,7 +117,7 @@ record ClusterQueries(NodeQueries node) {
     }
 
     boolean hasLocalReplica(String shard) {
-        return node.requiredNode().keptElsewhere(shard).isEmpty();
+        return node.requiredNode().canQueryLocally(shard);
     }
 
     static Problem noResponse(String shard) {

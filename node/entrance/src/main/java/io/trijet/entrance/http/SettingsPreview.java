@@ -30,7 +30,7 @@ final class SettingsPreview {
         var shards = node.config().shards();
         var counts = new ArrayList<DeletionPreview.Count>();
         for (var shard : shards) {
-            if (shortened.isEmpty() || !node.keptElsewhere(shard).isEmpty()) continue;
+            if (shortened.isEmpty() || !node.canQueryLocally(shard)) continue;
             retention
                     .forecasts()
                     .of(shard)
