@@ -60,12 +60,17 @@ final class GrpcUpgradeTest {
     /// That release defaults to one event loop, and can corrupt responses with several.
     @Test
     void from_level_3_clients_do_not_notice_it_and_a_receipt_handle_outlives_it() throws Exception {
-        upgrade("4880c55b", 3, /* onServers= */ false);
+        upgrade("4880c55b", 3, /* onServers= */ false, /* rollsBack= */ false);
     }
 
     @Test
     void from_level_4_clients_do_not_notice_it_and_a_receipt_handle_outlives_it() throws Exception {
-        upgrade("0b7947a4", 4, /* onServers= */ true);
+        upgrade("0b7947a4", 4, /* onServers= */ true, /* rollsBack= */ false);
+    }
+
+    @Test
+    void from_level_5_clients_notice_neither_it_nor_the_rollback_of_a_node() throws Exception {
+        upgrade("56fc0ad9", 5, /* onServers= */ false, /* rollsBack= */ true);
     }
 
     private static void during(Optional<ServerLoad> load, Polling.Work<Exception> step) throws Exception {
@@ -73,10 +78,18 @@ final class GrpcUpgradeTest {
         else step.run();
     }
 
-    private void upgrade(String commit, int level, boolean onServers) throws Exception {
+    /// A restart of a node with the JVM arguments of one version.
+    private record Restart(int nodeIndex, Path arguments) {}
+
+    private void upgrade(String commit, int level, boolean onServers, boolean rollsBack) throws Exception {
+        var earlier = released(commit);
         // Each start of a node reads this file anew.
-        var arguments = Files.copy(released(commit), directory.resolve("node.args"));
+        var arguments = Files.copy(earlier, directory.resolve("node.args"));
         var present = Programs.node();
+        var current = Path.of(present.jvmArguments().getFirst().substring(1));
+        var restarts =
+                new ArrayList<>(List.of(new Restart(0, current), new Restart(1, current), new Restart(2, current)));
+        if (rollsBack) restarts.addAll(List.of(new Restart(0, earlier), new Restart(0, current)));
         var command = new NodeCommand(present.java(), List.of("@" + arguments, "-XX:TieredStopAtLevel=1"));
         var setup = TestCluster.raft().startedBy(command).with(GrpcTraffic.SETTINGS);
         try (var cluster = (onServers ? setup.onServers() : setup).start();
@@ -91,11 +104,9 @@ final class GrpcUpgradeTest {
             Optional<ServerLoad> load = onServers ? Optional.of(ServerLoad.on(cluster, IN_FLIGHT)) : Optional.empty();
             try (var traffic = GrpcTraffic.start(cluster)) {
                 traffic.awaitMore();
-                Files.copy(
-                        Path.of(present.jvmArguments().getFirst().substring(1)),
-                        arguments,
-                        StandardCopyOption.REPLACE_EXISTING);
-                for (var node : cluster.plan().nodes()) {
+                for (var restart : restarts) {
+                    Files.copy(restart.arguments, arguments, StandardCopyOption.REPLACE_EXISTING);
+                    var node = cluster.plan().nodes().get(restart.nodeIndex);
                     during(load, () -> {
                         assertThat(cluster.trijetHere("node", "drain", node.name()))
                                 .startsWith("0 ");

@@ -91,7 +91,7 @@ final class ReleasedScriptsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4})
+    @ValueSource(ints = {1, 2, 3, 4, 5})
     void exit_codes_and_json_fields_are_those_of_the_release(int level) throws IOException {
         var released = read(SCRIPTS.resolve("level-" + level + ".txt"));
         assertSoftly(softly -> {
