@@ -62,6 +62,6 @@ record GroupAccounts(OperatorCommands operator, ApplicationFleet fleet) {
                 .toList();
         var described = new AccountJudge.Described(
                 totals.owed(), totals.dropped() - expired, page.consumer().deadLetters() + expired, causes);
-        return new AccountJudge(fleet.read()).differences(group, described);
+        return new AccountJudge(fleet.read(), fleet.timeline()).differences(group, described);
     }
 }

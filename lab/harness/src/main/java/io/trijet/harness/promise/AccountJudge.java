@@ -7,10 +7,12 @@ import io.trijet.harness.ledger.LedgerMessage;
 import io.trijet.harness.ledger.LedgerReader;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /// Compares what `group describe` reports with the ledger, once the group has consumed everything that is due. Pure.
-public record AccountJudge(ClientLedger ledger) {
+public record AccountJudge(ClientLedger ledger, RunTimeline timeline) {
+    /// The time from a message's last failure until its dead letter is stored and its delivery has ended.
+    private static final long DEAD_LETTER_MICROS = 3_000_000;
+
     /// What `group describe` reports. `deadLetters` includes those that retention has deleted, and `dropped` counts all
     /// other drops. `causes` are its reasons why the group is behind.
     public record Described(long owed, long dropped, long deadLetters, List<String> causes) {}
@@ -50,11 +52,20 @@ public record AccountJudge(ClientLedger ledger) {
                 far.stream().mapToLong(LedgerMessage::attemptCount).sum());
     }
 
-    private static Range deadLetters(LedgerReader group) {
+    /// Counts the messages whose last attempt has failed. A leader that fails just then may store a dead letter
+    /// without ending the delivery, so that its successor stores another.
+    private Range deadLetters(LedgerReader group) {
         var last = group.failures().stream()
                 .filter(call -> call.attempt() >= group.role().lastAttempt())
-                .map(LedgerEntry.Call::id)
                 .toList();
-        return new Range(Set.copyOf(last).size(), last.size());
+        return new Range(
+                last.stream().map(LedgerEntry.Call::id).distinct().count(),
+                last.size() + last.stream().filter(this::precedesFault).count());
+    }
+
+    private boolean precedesFault(LedgerEntry.Call call) {
+        return timeline.periods().stream()
+                .filter(period -> period.nature() == RunTimeline.Nature.CLUSTER_FAULT)
+                .anyMatch(period -> Math.abs(period.fromMicros() - call.micros()) <= DEAD_LETTER_MICROS);
     }
 }

@@ -11,10 +11,11 @@ public enum ClientWait {
     /// Consumers whose routes differ may also leave an old queue unassigned.
     ROUTE_POLL("a remoting consumer finds new queues at its next route poll (30 s) and rebalance (20 s)", 50),
     CRASHED_LOCK("a crashed ordered consumer could trust its queue locks for 30 s", 30),
+    DELAYED_UNLOCK("in a rebalance, Java 4.9 unlocks a queue with cached messages only after 20 s", 20),
     CRASHED_RECEIVE("a crashed version 5 consumer's messages stay invisible for up to 20 s", 20),
     POP_INVISIBLE_TIME(
             "a remoting POP consumer chooses an invisible time of 60 s for messages that it may never get", 60),
-    SIMPLE_INVISIBLE_TIME("the simple consumer chose an invisible time of 10 s for messages that it may never get", 10),
+    SIMPLE_INVISIBLE_TIME("a crashed simple consumer had chosen an invisible time of 10 s", 10),
     PULL_TIMEOUT("Java 4.9 does not notice a closed connection, and waits 30 s for its pulls", 30),
     /// It ends earlier if the process has started again.
     STOPPED_INSTANCE("a broadcasting consumer receives nothing while its process is stopped", 60),

@@ -4,6 +4,7 @@ package io.trijet.harness.promise;
 import io.trijet.harness.ledger.ClientKind;
 import io.trijet.harness.ledger.ClientLibrary;
 import io.trijet.harness.ledger.ClientRole;
+import io.trijet.harness.ledger.LedgerEntry;
 import io.trijet.harness.ledger.LedgerReader;
 import io.trijet.harness.promise.RunTimeline.Nature;
 import java.util.ArrayList;
@@ -47,9 +48,11 @@ record Excuses(RunTimeline timeline, LedgerReader reader) {
     }
 
     /// Returns whether the queue had delivered again between the fault and the wait, so that its pull was not lost
-    /// then.
+    /// then. That proves nothing for lite pull: a rebalance can lend the queue to another process, and return it to
+    /// the one whose threads are still blocked.
     private boolean hadResumed(Excuse excuse, MessageWait wait) {
-        return reader.hasCall(wait.queue(), excuse.fromMicros + IN_FLIGHT_MICROS, wait.fromMicros());
+        return role().kind() != ClientKind.LITE_PULL
+                && reader.hasCall(wait.queue(), excuse.fromMicros + IN_FLIGHT_MICROS, wait.fromMicros());
     }
 
     private List<Excuse> candidates(MessageWait wait) {
@@ -57,6 +60,7 @@ record Excuses(RunTimeline timeline, LedgerReader reader) {
         if (wait.stage() == MessageWait.Stage.RETRY) all.add(retryDelay(wait.fromMicros()));
         for (var change : timeline.newQueues()) routePoll(change).ifPresent(all::add);
         for (var restart : timeline.restarts()) ofRestart(restart).ifPresent(all::add);
+        for (var restart : timeline.restarts()) delayedUnlock(restart, wait).ifPresent(all::add);
         for (var period : timeline.periods()) ofFault(period).ifPresent(all::add);
         all.removeIf(excuse -> excuse.cause.holdsSingleMessages()
                 && wait.fromMicros() > excuse.fromMicros + IN_FLIGHT_MICROS
@@ -102,6 +106,20 @@ record Excuses(RunTimeline timeline, LedgerReader reader) {
         return heldByStoppedProcess(restart.isCrash()).map(cause -> Excuse.of(cause, restart.micros(), nature));
     }
 
+    /// Excuses an ordered Java 4.9 group if a restarted process has joined it while the wait began, which takes
+    /// queues from the other process. That one has cached messages if one of them is waiting for its retry, or
+    /// arrives just then.
+    private Optional<Excuse> delayedUnlock(RunTimeline.Restart restart, MessageWait wait) {
+        if (role().library() != ClientLibrary.JAVA_4 || role().kind() != ClientKind.ORDERED) return Optional.empty();
+        if (!restart.roles().contains(role().name())) return Optional.empty();
+        return reader.starts().stream()
+                .map(LedgerEntry.Started::micros)
+                .filter(micros -> micros > restart.micros())
+                .min(Long::compare)
+                .filter(joined -> !reader.hasCall(wait.queue(), joined + IN_FLIGHT_MICROS, wait.fromMicros()))
+                .map(joined -> Excuse.of(ClientWait.DELAYED_UNLOCK, joined, Nature.PLANNED));
+    }
+
     private Optional<ClientWait> heldByStoppedProcess(boolean isCrash) {
         // This client also abandons what it has popped when it shuts down cleanly.
         if (role().kind() == ClientKind.POP) return Optional.of(ClientWait.POP_INVISIBLE_TIME);
@@ -128,7 +146,6 @@ record Excuses(RunTimeline timeline, LedgerReader reader) {
 
     private Optional<ClientWait> heldByBrokenConnection(long micros) {
         if (role().kind() == ClientKind.POP) return Optional.of(ClientWait.POP_INVISIBLE_TIME);
-        if (role().kind() == ClientKind.SIMPLE) return Optional.of(ClientWait.SIMPLE_INVISIBLE_TIME);
         return losesPulls(micros) ? Optional.of(ClientWait.PULL_TIMEOUT) : Optional.empty();
     }
 

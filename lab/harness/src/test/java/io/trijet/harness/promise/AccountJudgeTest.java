@@ -34,8 +34,25 @@ final class AccountJudgeTest {
         var described =
                 new AccountJudge.Described(owed, dropped, deadLetters, cause.isEmpty() ? List.of() : List.of(cause));
 
-        var differences = new AccountJudge(day.ledger)
+        var differences = new AccountJudge(day.ledger, day.timeline)
                 .differences(day.ledger.readers().iterator().next(), described);
+
+        assertThat(differences.isEmpty()).isEqualTo(agrees);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 2, true", "5, 3, false", "8, 2, false"})
+    void a_dead_letter_may_be_stored_twice_only_if_a_node_fails_just_then(
+            double faultSeconds, long deadLetters, boolean agrees) {
+        var day = new LedgerScript(ClientLibrary.GRPC, ClientKind.PUSH);
+        day.send("m-1", 3, MessageTag.POISON, Duration.ZERO);
+        day.fail("m-1", 4, day.group.lastAttempt());
+        day.period("kill", RunTimeline.Nature.CLUSTER_FAULT, faultSeconds);
+
+        var differences = new AccountJudge(day.ledger, day.timeline)
+                .differences(
+                        day.ledger.readers().iterator().next(),
+                        new AccountJudge.Described(0, 0, deadLetters, List.of()));
 
         assertThat(differences.isEmpty()).isEqualTo(agrees);
     }

@@ -60,7 +60,7 @@ final class DelayJudgeTest {
             kill,         JAVA_4, BROADCASTING, 125, 140
             kill,         JAVA_5, POP,          101, 170
             kill,         JAVA_5, POP,          104, 114
-            kill,         GRPC,   SIMPLE,       101, 120
+            kill,         GRPC,   SIMPLE,       101, 111
             drain,        JAVA_4, LITE_PULL,    101, 104
             drain,        GRPC,   SIMPLE,       101, 104
             # A crashed consumer's locks and messages.
@@ -73,6 +73,7 @@ final class DelayJudgeTest {
             crash,        GRPC,   PUSH,         113, 116
             crash,        GRPC,   ORDERED,      113, 130
             deploy,       JAVA_5, ORDERED,      101, 104
+            crash,        GRPC,   SIMPLE,       101, 120
             deploy,       GRPC,   PUSH,         101, 104
             # This process never starts again.
             deploy,       JAVA_5, BROADCASTING, 101, 163
@@ -96,6 +97,20 @@ final class DelayJudgeTest {
                 },
                 101,
                 109);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"JAVA_4, 106, 129", "JAVA_4, 101, 104", "JAVA_5, 106, 109"})
+    void only_an_old_ordered_consumer_may_unlock_late_when_a_process_joins(
+            ClientLibrary library, double sent, double deadline) {
+        assertDeadline(
+                () -> {
+                    var script = after("deploy", library, ClientKind.ORDERED);
+                    script.started(106);
+                    return script;
+                },
+                sent,
+                deadline);
     }
 
     @Test
