@@ -161,7 +161,7 @@ final class ConsumerFeatures {
                         others,
                         new GroupCreator(context, groups, services.leadership(), router, level),
                         pushes,
-                        new UnregisteredOwners(context, router, level)),
+                        new UnregisteredOwners(context, router, level, memberships)),
                 relay,
                 new RelayedRequests(context, router, relay),
                 new ProducerChecks(context, known, memberships, node.clients().producers(), relay),

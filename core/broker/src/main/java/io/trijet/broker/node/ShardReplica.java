@@ -84,6 +84,7 @@ final class ShardReplica implements Replication.Listener {
                         services.node().requests().forwarder(),
                         services.node().detector(),
                         services.node().requests().parkingRoom()),
+                services.node().clients().memberships(),
                 parts.handlers(),
                 guard,
                 paused,

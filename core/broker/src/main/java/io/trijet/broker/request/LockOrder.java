@@ -2,12 +2,15 @@
 package io.trijet.broker.request;
 
 import io.trijet.cluster.config.Limit;
+import io.trijet.dispatch.client.SharedMemberships;
 import io.trijet.dispatch.forward.OneWayRequests;
 import io.trijet.environment.Address;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
 import io.trijet.protocol.ConsumerRequest;
+import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.LockedQueues;
 import io.trijet.protocol.body.QueueLockRequest;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.request.ArrivedRequest;
@@ -15,6 +18,7 @@ import io.trijet.shard.request.RequestRoom;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -40,10 +44,17 @@ final class LockOrder {
     private final ShardContext context;
     private final OneWayRequests oneWay;
     private final RequestRoom room;
+    private final SharedMemberships memberships;
     private final Consumer<ArrivedRequest> serve;
     private final Map<Owner, Turns> byOwner = new HashMap<>();
 
-    LockOrder(ShardContext context, OneWayRequests oneWay, RequestRoom room, Consumer<ArrivedRequest> serve) {
+    LockOrder(
+            ShardContext context,
+            OneWayRequests oneWay,
+            RequestRoom room,
+            SharedMemberships memberships,
+            Consumer<ArrivedRequest> serve) {
+        this.memberships = memberships;
         this.context = context;
         this.oneWay = oneWay;
         this.room = room;
@@ -60,6 +71,11 @@ final class LockOrder {
     }
 
     private void admit(QueueLockRequest queues, ArrivedRequest arrived) {
+        if (isLock(arrived) && memberships.hasJustLeft(queues.group(), queues.clientId())) {
+            // This renewal has raced with its client's shutdown.
+            arrived.answer(Response.ok(new LockedQueues(List.of()).encode()));
+            return;
+        }
         var request = oneWay.adopt(arrived);
         var owner = new Owner(queues.group(), queues.clientId());
         var turns = byOwner.computeIfAbsent(owner, _ -> new Turns());

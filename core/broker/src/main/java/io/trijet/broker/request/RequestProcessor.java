@@ -3,6 +3,7 @@ package io.trijet.broker.request;
 
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.cluster.config.Limit;
+import io.trijet.dispatch.client.SharedMemberships;
 import io.trijet.dispatch.forward.Forwarder;
 import io.trijet.dispatch.forward.OneWayRequests;
 import io.trijet.environment.Clock;
@@ -86,6 +87,7 @@ public final class RequestProcessor {
             ShardContext context,
             ShardLeadership leadership,
             Elsewhere elsewhere,
+            SharedMemberships memberships,
             RequestHandlers handlers,
             RequestGuard guard,
             PausedRequests paused,
@@ -107,7 +109,7 @@ public final class RequestProcessor {
         meter = context.meter();
         memory = new RequestMemory(context.memory());
         oversized = new RequestMemory(context.memory());
-        lockOrder = new LockOrder(context, elsewhere.forwarder.oneWayRequests(), elsewhere.parked, again);
+        lockOrder = new LockOrder(context, elsewhere.forwarder.oneWayRequests(), elsewhere.parked, memberships, again);
         pendingRequests = new PendingRequests(elsewhere.parked, context.lane(), clock);
         pendingPolls = new PendingRequests(elsewhere.parked, context.lane(), clock);
         answers = new ResponseWriter(context.tuning());

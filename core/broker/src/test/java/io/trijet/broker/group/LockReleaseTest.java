@@ -168,12 +168,23 @@ final class LockReleaseTest {
         assertThat(world.isFree()).isFalse();
     }
 
-    @Test
-    void a_lock_that_is_renewed_after_the_unregistration_stays() {
-        var owner = owner(false);
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_renewal_that_races_with_the_shutdown_is_refused_and_does_not_keep_the_lock(boolean isAtLeader) {
+        var owner = owner(isAtLeader);
         owner.unregister();
+        world.nodes.world.runFor(300 * MILLI);
+        assertThat(owner.lock()).isFalse();
+        world.passSeconds(1);
+
+        assertThat(world.isFree()).isTrue();
+    }
+
+    @Test
+    void a_lock_that_is_granted_at_another_node_after_the_unregistration_stays() {
+        owner(false).unregister();
         world.nodes.world.runFor(100 * MILLI);
-        assertThat(owner.lock()).isTrue();
+        assertThat(world.new Consumer("owner", world.follower(1)).lock()).isTrue();
         world.passSeconds(5);
 
         assertThat(world.isFree()).isFalse();

@@ -8,6 +8,7 @@ import io.trijet.protocol.body.Subscription;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -36,7 +37,10 @@ public final class SharedMemberships {
         }
     }
 
+    private record Member(String group, String client) {}
+
     private final Map<String, Members> published = new ConcurrentHashMap<>();
+    private final Set<Member> leaving = ConcurrentHashMap.newKeySet();
     private final LapsedSubscriptions lapsed;
     private volatile boolean complete;
 
@@ -69,6 +73,18 @@ public final class SharedMemberships {
     public boolean isBroadcasting(String group) {
         var members = published.get(group);
         return members != null && members.first.model() == MessageModel.BROADCASTING;
+    }
+
+    /// Marks a client that has just unregistered from a group at this node, or removes that mark.
+    public void leaving(String group, String client, boolean isLeaving) {
+        if (isLeaving) leaving.add(new Member(group, client));
+        else leaving.remove(new Member(group, client));
+    }
+
+    /// Returns whether the client has just unregistered from the group at this node, and is registered nowhere.
+    public boolean hasJustLeft(String group, String client) {
+        var members = of(group);
+        return leaving.contains(new Member(group, client)) && (members == null || !members.ids.contains(client));
     }
 
     /// Returns the groups that have members.
