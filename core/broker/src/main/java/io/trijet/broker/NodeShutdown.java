@@ -35,7 +35,8 @@ final class NodeShutdown {
     }
 
     /// Transfers all leaderships to other nodes, and then forwards requests while clients discover the new leaders.
-    /// This ends once no producer is connected and nothing has been forwarded for a second, or after `atMost`.
+    /// This ends once no producer is connected, no consumer depends on a subscription that only running nodes
+    /// remember, and nothing has been forwarded for a second, or after `atMost`.
     ///
     /// The callback then runs on a lane. It receives false if this node still leads a shard, in which case the node
     /// resumes normal operation. In a cluster without automatic failover, it receives true immediately.
@@ -48,14 +49,18 @@ final class NodeShutdown {
         long deadlineNanos = parts.environment().clock().nanos() + atMost.toNanos();
         var leads = parts.routes().leads();
         var moves = parts.requests().moves();
+        var memberships = parts.clients().memberships();
         var isOver = new AtomicBoolean();
         departure.stepDown(isOver::get);
-        forwarder.whenQuiet(() -> leads.isNoneHere() && !moves.hasProducers(), deadlineNanos, () -> {
-            isOver.set(true);
-            boolean isSteppedDown = leads.isNoneHere();
-            if (!isSteppedDown) detector.cancelYield();
-            whenSteppedDown.accept(isSteppedDown);
-        });
+        forwarder.whenQuiet(
+                () -> leads.isNoneHere() && !moves.hasProducers() && !memberships.awaitsHeartbeat(),
+                deadlineNanos,
+                () -> {
+                    isOver.set(true);
+                    boolean isSteppedDown = leads.isNoneHere();
+                    if (!isSteppedDown) detector.cancelYield();
+                    whenSteppedDown.accept(isSteppedDown);
+                });
     }
 
     /// Stops acknowledging, fsyncs the log, and completes the requests that can be completed, including forwarded

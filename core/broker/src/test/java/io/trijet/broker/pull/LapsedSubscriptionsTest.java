@@ -12,6 +12,7 @@ import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.Subscription;
 import io.trijet.replication.ReplicationMode;
 import java.time.Duration;
+import java.util.ArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -73,6 +74,21 @@ final class LapsedSubscriptionsTest {
 
         assertThat(pull(200)).isEqualTo(ResponseCode.PULL_NOT_FOUND);
         assertThat(pull(100)).isEqualTo(ResponseCode.PULL_NOT_FOUND);
+    }
+
+    /// The consumer might move on to a node that has restarted since, and so has never known its subscription.
+    @Test
+    void a_node_that_steps_down_waits_for_their_heartbeat() {
+        disconnect(register("c1", MessageModel.BROADCASTING, 100));
+        var steppedDown = new ArrayList<Boolean>();
+
+        world.node(2).broker().stepDown(Duration.ofSeconds(35), steppedDown::add);
+        pass(20);
+        assertThat(steppedDown).isEmpty();
+        register("c1", MessageModel.BROADCASTING, 100);
+        pass(2);
+
+        assertThat(steppedDown).containsExactly(true);
     }
 
     @Test

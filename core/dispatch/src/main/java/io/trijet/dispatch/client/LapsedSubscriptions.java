@@ -9,6 +9,7 @@ import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.body.MessageModel;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps the subscriptions of a broadcasting group for a while after their registrations have ended. Written by the
@@ -57,6 +58,12 @@ public final class LapsedSubscriptions {
     Members of(String group) {
         var lapsed = byGroup.get(group);
         return lapsed == null ? null : lapsed.members;
+    }
+
+    /// Returns whether any kept subscription is missing from its group's current members.
+    boolean isAnyMissing(Function<String, @Nullable Members> current) {
+        return byGroup.entrySet().stream()
+                .anyMatch(each -> !covers(current.apply(each.getKey()), each.getValue().members));
     }
 
     private static boolean covers(@Nullable Members one, Members other) {

@@ -63,6 +63,11 @@ public final class SharedMemberships {
         return former != null && former.knows(pull.topic(), version) ? former : members;
     }
 
+    /// Returns whether a consumer may depend on a lapsed subscription, which a node that has just started lacks.
+    public boolean awaitsHeartbeat() {
+        return lapsed.isAnyMissing(published::get);
+    }
+
     /// Returns the group's subscriptions by topic.
     public SortedMap<String, Subscription> subscriptions(String group) {
         var members = published.get(group);
