@@ -115,6 +115,8 @@ final class RegistrationLimitsTest {
         second.hangUp();
         assertThat(usedBytes(follower)).isEqualTo(one);
         line.hangUp();
+        // A broadcasting group's subscriptions outlast its members by a heartbeat interval.
+        world.world.runFor(36 * ConsumerWorld.SECOND);
         assertThat(usedBytes(leader)).isZero();
         assertThat(usedBytes(follower)).isZero();
     }
