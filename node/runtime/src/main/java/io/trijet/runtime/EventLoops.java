@@ -159,8 +159,13 @@ public final class EventLoops implements AutoCloseable {
         return epoll;
     }
 
+    /// Stops the loops, which closes their sockets. Netty would do that before it runs the tasks that are already
+    /// queued, such as a connection's last write, so those get up to a second per loop first.
     @Override
     public void close() {
+        for (var loop : group)
+            if (!loop.isShuttingDown() && !loop.inEventLoop())
+                loop.submit(() -> {}).awaitUninterruptibly(1, TimeUnit.SECONDS);
         group.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly(3, TimeUnit.SECONDS);
     }
 }
