@@ -9,7 +9,9 @@ import io.trijet.cluster.config.NodeConfig;
 import io.trijet.cluster.config.NodeList;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
+import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.replication.ReplicationConfig;
 import io.trijet.replication.ReplicationMode;
@@ -65,9 +67,13 @@ final class GainedReplicaTest {
                 .with(new ReplicationConfig(usual.flush(), usual.pace(), usual.shipping(), limits, usual.elections()));
     }
 
-    private void setReplicationFactor(NodeList before, int factor) {
+    private static NodeList withFactor(NodeList before, int factor) {
         var members = new HashSet<>(before.with(NodeList.Role.VOTER));
-        var list = before.after(members, new TreeMap<>(), Set.of()).withReplicationFactor(factor, NAMES.size());
+        return before.after(members, new TreeMap<>(), Set.of()).withReplicationFactor(factor, NAMES.size());
+    }
+
+    private void setReplicationFactor(NodeList before, int factor) {
+        var list = withFactor(before, factor);
         var rejections = new ArrayList<Optional<String>>();
         cluster.node(0).broker().changeNodes(list, rejections::add);
         cluster.until(() -> !rejections.isEmpty());
@@ -144,5 +150,55 @@ final class GainedReplicaTest {
 
         assertThat(ConsumerWorld.bodies(response)).contains("last");
         assertThat(isIndexing(positions(node))).isTrue();
+    }
+
+    @Test
+    void a_pull_that_arrives_before_the_copy_begins_goes_to_the_leader() {
+        var client = new TestClient(cluster, node, SHARD);
+        var pull = ConsumerWorld.pull("readers", "T", 1, 1, 6, 15_000, "*", 1);
+        cluster.node(0).broker().changeNodes(withFactor(cluster.node(0).broker().nodeList(), 0), _ -> {});
+        cluster.until(() -> node.broker().nodeList().hasReplica(SHARD, node.config.self()));
+
+        assertThat(pullUntilSent(client, pull, client.send(RequestCode.PULL_MESSAGE, pull)))
+                .contains("next");
+    }
+
+    @Test
+    void a_pull_that_waits_on_a_replica_which_moves_away_goes_to_the_leader() {
+        setReplicationFactor(cluster.node(0).broker().nodeList(), 0);
+        cluster.until(() -> positions(node).start() > 0 && node.broker().canQueryLocally(NAMES.get(SHARD)));
+        cluster.pass(Duration.ofSeconds(5));
+        var clients = cluster.nodes.stream()
+                .map(each -> new TestClient(cluster, each, SHARD))
+                .toList();
+        var pull = ConsumerWorld.pull("readers", "T", 1, 1, 6, 15_000, "*", 1);
+        var waiting = clients.stream()
+                .map(client -> client.send(RequestCode.PULL_MESSAGE, pull))
+                .toList();
+        cluster.pass(Duration.ofMillis(100));
+
+        setReplicationFactor(cluster.node(0).broker().nodeList(), 3);
+        var loser = cluster.nodes.stream()
+                .filter(each -> !cluster.node(0).broker().nodeList().hasReplica(SHARD, each.config.self()))
+                .findFirst()
+                .orElseThrow();
+        cluster.until(() -> positions(loser).end() == 0);
+
+        int index = cluster.nodes.indexOf(loser);
+        assertThat(pullUntilSent(clients.get(index), pull, waiting.get(index))).contains("next");
+    }
+
+    /// Sends a message, and returns what a consumer has 2 s later that repeats its waiting pull after each response.
+    private List<String> pullUntilSent(TestClient client, Fields pull, int waiting) {
+        client.await(client.sendMessage("T", 1, "next", MessageProperties.NONE));
+        int number = waiting;
+        for (int step = 0; step < 20; step++) {
+            cluster.pass(Duration.ofMillis(100));
+            if (!client.isAnswered(number)) continue;
+            if (client.answer(number).code() == ResponseCode.SUCCESS)
+                return ConsumerWorld.bodies(client.answer(number));
+            number = client.send(RequestCode.PULL_MESSAGE, pull);
+        }
+        return List.of();
     }
 }

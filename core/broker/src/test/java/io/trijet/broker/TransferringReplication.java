@@ -85,6 +85,11 @@ final class TransferringReplication implements Replication {
     }
 
     @Override
+    public boolean hasCaughtUp() {
+        return inner.hasCaughtUp();
+    }
+
+    @Override
     public long safeEnd() {
         return inner.safeEnd();
     }

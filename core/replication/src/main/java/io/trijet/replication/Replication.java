@@ -34,6 +34,9 @@ public interface Replication extends AutoCloseable {
 
     Leadership leadership();
 
+    /// Returns true if this replica has been in sync, or the leader, since the node started or last gained it.
+    boolean hasCaughtUp();
+
     /// Returns how a send would be acknowledged now: after its commit, or immediately as stored but not replicated.
     Acknowledgement acknowledgement();
 

@@ -46,6 +46,7 @@ final class EverydayActions {
             case NODE_DRAINED -> drainAndRestart(node);
             case LEADER_TRANSFERRED ->
                 transfer(stage.chance.nextBoolean() ? cluster.shards() : List.of(stage.any(cluster.shards())));
+            case REPLICAS_MOVED -> moveReplicas();
             case CONSUMERS_DEPLOYED -> deployConsumers();
             case CONSUMERS_KILLED -> killConsumers();
             case CONSUMERS_KILLED_BEFORE_TRANSFERS -> killConsumersAndTransfer();
@@ -136,6 +137,15 @@ final class EverydayActions {
             }
         });
         stage.await("a transfer ends", () -> outcomes.size() == shards.size());
+    }
+
+    /// Moves the leaders first, which leaves some consumers connected to followers.
+    private void moveReplicas() {
+        transfer(cluster.shards());
+        for (int factor : List.of(3, 0)) {
+            pass(1_000, 5_000);
+            strike("set the replication factor to " + factor, () -> new ReplicationFactorChange(stage).apply(factor));
+        }
     }
 
     /// Replaces one process of each group. Its successor starts before or after it stops.

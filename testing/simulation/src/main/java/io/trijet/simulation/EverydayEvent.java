@@ -17,6 +17,8 @@ enum EverydayEvent {
     DISK_REPLACED(Situation.DISK_WIPED, Fault.WIPE),
     NODE_DRAINED(Situation.RETIRED, Fault.LEAVE),
     LEADER_TRANSFERRED(Situation.TRANSFERRED, Fault.PROMOTE),
+    /// Four nodes go from four replicas per shard to three, and back.
+    REPLICAS_MOVED(Situation.REPLICAS_MOVED, Fault.CHANGE_VOTERS),
     /// Each group gets a new process, and an old one shuts down cleanly.
     CONSUMERS_DEPLOYED(Situation.CONSUMERS_DEPLOYED, Fault.DEPLOY_CONSUMER),
     /// Each group loses a process, which is replaced.
@@ -42,6 +44,9 @@ enum EverydayEvent {
     }
 
     boolean isPlanned() {
-        return this == NODE_DRAINED || this == LEADER_TRANSFERRED || this == CONSUMERS_DEPLOYED;
+        return this == NODE_DRAINED
+                || this == LEADER_TRANSFERRED
+                || this == REPLICAS_MOVED
+                || this == CONSUMERS_DEPLOYED;
     }
 }

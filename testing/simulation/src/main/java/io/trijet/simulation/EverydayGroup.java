@@ -16,6 +16,7 @@ final class EverydayGroup {
     enum Kind {
         PUSH_5_5,
         ORDERED_5_5,
+        LITE_PULL_5_5,
         PUSH_4_9,
         ORDERED_4_9,
         GRPC_PUSH,
@@ -58,7 +59,7 @@ final class EverydayGroup {
     void startProcess() {
         var id = kind.group() + "-" + (char) ('a' + stage.chance.nextInt(26)) + startedCount++;
         var process = switch (kind) {
-            case PUSH_5_5, ORDERED_5_5 -> remoting(id, JavaClientVersion.V5_5);
+            case PUSH_5_5, ORDERED_5_5, LITE_PULL_5_5 -> remoting(id, JavaClientVersion.V5_5);
             case PUSH_4_9, ORDERED_4_9 -> remoting(id, JavaClientVersion.V4_9);
             case GRPC_PUSH, GRPC_ORDERED -> grpc(id, true);
             case GRPC_SIMPLE -> grpc(id, false);
@@ -70,7 +71,7 @@ final class EverydayGroup {
     private ConsumerProcess remoting(String id, JavaClientVersion version) {
         var client = new JavaRemotingClient(stage.cluster, balancer, id, version);
         client.whenSentAway(node -> whenSentAway.accept(node));
-        return new RemotingConsumerProcess(client, checks);
+        return new RemotingConsumerProcess(client, checks, kind == Kind.LITE_PULL_5_5);
     }
 
     private ConsumerProcess grpc(String id, boolean isPush) {

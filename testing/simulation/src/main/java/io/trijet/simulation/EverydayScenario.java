@@ -91,7 +91,7 @@ final class EverydayScenario {
     }
 
     private void perform(List<EverydayEvent> events) {
-        if (events.contains(EverydayEvent.DISK_REPLACED)) ageLogs();
+        if (events.contains(EverydayEvent.DISK_REPLACED) || events.contains(EverydayEvent.REPLICAS_MOVED)) ageLogs();
         startClients();
         events.forEach(this::undergo);
         producer.stop();

@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// The requests that a `JavaRemotingClient` makes for its push consumer, with their timeouts. A callback receives empty
-/// if its request fails.
-record GroupRequests(JavaRemotingClient client, String group) {
+/// The requests that a `JavaRemotingClient` makes for its consumer, with their timeouts. A callback receives empty if
+/// its
+/// request fails.
+record GroupRequests(JavaRemotingClient client, String group, boolean isLitePull) {
     private static final long LOCK_TIMEOUT_NANOS = RunPlan.SECOND;
     private static final long OFFSET_TIMEOUT_NANOS = 5 * RunPlan.SECOND;
     private static final long HOLD_MILLIS = 15_000;
+    private static final long LITE_HOLD_MILLIS = 20_000;
     private static final long PULL_TIMEOUT_NANOS = 30 * RunPlan.SECOND;
 
     /// Asks a random shard for the ids of the group's members.
@@ -100,8 +102,24 @@ record GroupRequests(JavaRemotingClient client, String group) {
                         RequestCode.UPDATE_CONSUMER_OFFSET, fields(queue).add("commitOffset", offset)));
     }
 
-    /// Pulls without a subscription, which the broker must know from a heartbeat. Also commits `commitOffset`.
     void pull(QueueId queue, long offset, long commitOffset, long subscriptionVersion, Consumer<Optional<Frame>> then) {
+        if (isLitePull) pullLite(queue, offset, then);
+        else pullForPush(queue, offset, commitOffset, subscriptionVersion, then);
+    }
+
+    /// Pulls with the subscription and without a commit, while a thread waits.
+    private void pullLite(QueueId queue, long offset, Consumer<Optional<Frame>> then) {
+        int sysFlag = PullSysFlag.SUSPEND | PullSysFlag.SUBSCRIPTION | PullSysFlag.LITE_PULL;
+        var fields = SimulatedConsumer.pull(fields(queue), offset, 10, sysFlag, LITE_HOLD_MILLIS);
+        client.channels.call(
+                queue.broker(),
+                new SimulatedClient.RequestSpec(RequestCode.PULL_MESSAGE, fields, Response.NO_BODY, PULL_TIMEOUT_NANOS),
+                then);
+    }
+
+    /// Pulls without a subscription, which the broker must know from a heartbeat. Also commits `commitOffset`.
+    private void pullForPush(
+            QueueId queue, long offset, long commitOffset, long subscriptionVersion, Consumer<Optional<Frame>> then) {
         var fields = fields(queue)
                 .add("queueOffset", offset)
                 .add("maxMsgNums", 32)

@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/// A process with a concurrent or ordered push consumer of the Java remoting client, which shares the queues with its
-/// group's other members (RocketMQ: `RebalancePushImpl`). Owned by the simulator's thread.
+/// A process with a concurrent, ordered or lite pull consumer of the Java remoting client, which shares the queues with
+/// its group's other members (RocketMQ: `RebalanceImpl`). Owned by the simulator's thread.
 ///
 /// Another thread of the client renews the locks, so a renewal can meet an unlock. The model makes that frequent.
 final class RemotingConsumerProcess implements ConsumerProcess, JavaRemotingClient.PushConsumer {
@@ -38,11 +38,13 @@ final class RemotingConsumerProcess implements ConsumerProcess, JavaRemotingClie
     private OptionalLong stopNanos = OptionalLong.empty();
     private boolean isStopping;
 
-    RemotingConsumerProcess(JavaRemotingClient client, GroupChecks checks) {
+    RemotingConsumerProcess(JavaRemotingClient client, GroupChecks checks, boolean isLitePull) {
         this.client = client;
         this.checks = checks;
-        requests = new GroupRequests(client, checks.group);
-        topics = List.of(Names.retryTopic(checks.group), EverydayProducer.TOPIC);
+        requests = new GroupRequests(client, checks.group, isLitePull);
+        topics = isLitePull
+                ? List.of(EverydayProducer.TOPIC)
+                : List.of(Names.retryTopic(checks.group), EverydayProducer.TOPIC);
         timer = new RebalanceTimer(client, this::rebalance);
         for (var topic : topics) subscriptionVersions.put(topic, ClientRequests.wallMillis(client.world));
     }
@@ -62,7 +64,7 @@ final class RemotingConsumerProcess implements ConsumerProcess, JavaRemotingClie
     public ConsumerRegistration registration() {
         return new ConsumerRegistration(
                 checks.group,
-                ConsumeType.CONSUME_PASSIVELY,
+                requests.isLitePull() ? ConsumeType.CONSUME_ACTIVELY : ConsumeType.CONSUME_PASSIVELY,
                 MessageModel.CLUSTERING,
                 ConsumeFrom.CONSUME_FROM_LAST_OFFSET,
                 topics.stream()
@@ -135,7 +137,7 @@ final class RemotingConsumerProcess implements ConsumerProcess, JavaRemotingClie
                 () -> {
                     for (var held : taken)
                         client.after(client.version.pacesRebalances() ? FIRST_PULL_MILLIS : 0, held::pull);
-                    if (surplus.isEmpty() && taken.isEmpty()) then.run();
+                    if (requests.isLitePull() || (surplus.isEmpty() && taken.isEmpty())) then.run();
                     else announceChange(topic, then);
                 });
     }

@@ -43,7 +43,7 @@ record RunPlan(
 
     /// Returns the number of members with which the cluster is formed.
     int initialMembers() {
-        return faults.contains(Fault.CHANGE_VOTERS) ? minVoters() : nodes;
+        return faults.contains(Fault.CHANGE_VOTERS) && !faults.contains(Fault.EVERYDAY) ? minVoters() : nodes;
     }
 
     /// Returns the number of shards with which the cluster is formed.
@@ -170,12 +170,12 @@ record RunPlan(
                 onlySizes);
     }
 
-    /// Returns the plan of an `EverydayScenario`, with three nodes and three shards.
+    /// Returns the plan of an `EverydayScenario`, with three shards on three nodes, or on four if replicas move.
     private RunPlan everyday() {
         return new RunPlan(
                 mode,
                 flush,
-                3,
+                faults.contains(Fault.CHANGE_VOTERS) ? 4 : 3,
                 3,
                 EverydayScenario.SEGMENT_BYTES,
                 EverydayScenario.RETENTION,

@@ -60,6 +60,7 @@ enum Situation {
     QUORUMS_ON_BOTH_SIDES(In.RAFT),
     BEHIND_HAPROXY(In.RAFT),
     BEHIND_KUBERNETES_SERVICE(In.RAFT),
+    REPLICAS_MOVED(In.RAFT),
     CONSUMERS_DEPLOYED(In.RAFT),
     CONSUMERS_KILLED(In.RAFT),
     /// A node was killed right after it had sent a consumer away.

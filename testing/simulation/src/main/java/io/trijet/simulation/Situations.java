@@ -17,6 +17,7 @@ final class Situations {
     private static final Set<Situation> RARE = Set.of(
             Situation.QUORUMS_ON_BOTH_SIDES,
             Situation.RELAY_LOST,
+            Situation.REPLICAS_MOVED,
             Situation.CONSUMERS_DEPLOYED,
             Situation.CONSUMERS_KILLED,
             Situation.KILLED_AFTER_GO_AWAY,

@@ -32,6 +32,7 @@ final class EverydaySeedsTest {
                 Situation.RE_SEEDED,
                 Situation.RETIRED,
                 Situation.TRANSFERRED,
+                Situation.REPLICAS_MOVED,
                 Situation.CONSUMERS_DEPLOYED,
                 Situation.CONSUMERS_KILLED,
                 Situation.KILLED_AFTER_GO_AWAY,

@@ -94,7 +94,8 @@ final class ShardReplica implements Replication.Listener {
                 new ReplicaOffsets(
                         services.state().machine()::state,
                         services.state().forks(),
-                        services.storage().queues()));
+                        services.storage().queues(),
+                        services.replication()));
         views = new ViewPublisher(parts, this::acceptsClients);
         // The first shard publishes the topic metadata that the other shards need.
         if (!context.isFirst()) catalog.listen(() -> context.lane().post(this::catalogChanged));

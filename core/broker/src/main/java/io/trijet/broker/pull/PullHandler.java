@@ -376,11 +376,11 @@ public final class PullHandler implements Feature {
         else pulling.exchange.reject(ResponseCode.SYSTEM_ERROR, String.valueOf(why.getMessage()));
     }
 
-    /// Parks the pull until messages arrive. A pull that was meant for the leader waits only briefly on a follower,
-    /// whose log may have stalled.
+    /// Parks the pull until messages arrive. On a follower it waits only briefly if it was meant for the leader, or
+    /// if new messages may not arrive here: the replica is still catching up, or was moved to another node.
     private void await(PendingPull pulling) {
         whenAllPulled.accept(pulling.pull.group(), pulling.queue);
-        pulling.needsRedirect = pulling.isForLeader() && !queues.isLeading();
+        pulling.needsRedirect = !queues.isLeading() && (pulling.isForLeader() || !replication.hasCaughtUp());
         long soon = later(REDIRECT_DELAY_NANOS);
         boolean isCut = pulling.needsRedirect && pulling.deadlineNanos - soon > 0;
         polls.park(pulling, isCut ? soon : pulling.deadlineNanos);

@@ -5,6 +5,7 @@ import io.trijet.broker.group.LateCommits;
 import io.trijet.broker.group.StaleOffsets;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.name.Names;
+import io.trijet.replication.Replication;
 import io.trijet.shard.request.ArrivedRequest;
 import io.trijet.shard.state.BrokerState;
 import io.trijet.shard.state.RecentForks;
@@ -16,13 +17,17 @@ import java.util.function.Supplier;
 /// Checks the offset in a consumer's request against this replica's state. Owned by the shard's lane.
 ///
 /// Only the leader may move a consumer to another offset, and a consumer behind a load balancer cannot choose to
-/// connect to the leader. A follower therefore forwards the pulls whose offset may have to be moved.
+/// connect to the leader. A follower therefore forwards the pulls whose offset may have to be moved, and all
+/// pulls while it is still catching up.
 public final class ReplicaOffsets {
     private final Supplier<BrokerState> state;
     private final RecentForks forks;
     private final ConsumeQueues queues;
+    private final Replication replication;
 
-    public ReplicaOffsets(Supplier<BrokerState> state, RecentForks forks, ConsumeQueues queues) {
+    public ReplicaOffsets(
+            Supplier<BrokerState> state, RecentForks forks, ConsumeQueues queues, Replication replication) {
+        this.replication = replication;
         this.state = state;
         this.forks = forks;
         this.queues = queues;
@@ -44,8 +49,17 @@ public final class ReplicaOffsets {
     /// Returns true if the pull's offset is below this replica's minimum offset. Always false for admin tools,
     /// whose pulls must stay on the replica that they have chosen.
     boolean isExpired(Request.Pull pull) {
-        return pull.queueOffset() < queues.minOffset(queue(pull))
-                && !pull.group().equals(Names.TOOLS_GROUP);
+        return pull.queueOffset() < queues.minOffset(queue(pull)) && !isOfTool(pull);
+    }
+
+    /// Returns true if this replica may lack the pull's messages for long, because it has not caught up yet. Always
+    /// false for admin tools.
+    boolean isTooEarly(Request.Pull pull) {
+        return !replication.hasCaughtUp() && !isOfTool(pull);
+    }
+
+    private static boolean isOfTool(Request.Pull pull) {
+        return pull.group().equals(Names.TOOLS_GROUP);
     }
 
     /// Returns true if the pull is at the end of its queue, and its group has unacknowledged messages that it popped

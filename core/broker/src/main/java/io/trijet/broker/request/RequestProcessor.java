@@ -214,7 +214,7 @@ public final class RequestProcessor {
         if (leadership.isHere()) return false;
         if (offsets.isReset(pull)) return true;
         return isServing.getAsBoolean()
-                && (offsets.isExpired(pull) || offsets.leavesPopped(pull))
+                && (offsets.isTooEarly(pull) || offsets.isExpired(pull) || offsets.leavesPopped(pull))
                 && leadership.leader().filter(leader -> !isDown(leader)).isPresent();
     }
 

@@ -319,13 +319,19 @@ public final class ReplicatedLog {
     }
 
     /// Returns true if this member has caught up with a leader, or has been the leader, since startup. Another
-    /// member's forced recovery resets this flag.
+    /// member's forced recovery resets this flag, and so does the deletion of the replica.
     public boolean hasCaughtUp() {
         return hasCaughtUp;
     }
 
     public void caughtUp() {
         hasCaughtUp = true;
+    }
+
+    /// Called after the replica was deleted, because the node no longer hosts the shard.
+    public void deleted() {
+        clearSuperseded();
+        hasCaughtUp = false;
     }
 
     public void leadership(Leadership leadership) {

@@ -163,7 +163,7 @@ final class RaftReplication extends ReplicatedMember {
         rollback.resetDirectoryId();
         directoryIdChanged();
         local.state().deleteReplica(new LogIdentity(membership.clusterId(), shard).origin());
-        local.clearSuperseded();
+        local.deleted();
     }
 
     /// Appends the next voting configuration if one is due, and returns true if it did. Does nothing below feature

@@ -383,6 +383,11 @@ abstract class ReplicatedMember
     }
 
     @Override
+    public boolean hasCaughtUp() {
+        return local.hasCaughtUp();
+    }
+
+    @Override
     public long safeEnd() {
         return local.safeEnd();
     }

@@ -115,6 +115,11 @@ final class StandaloneReplication implements Replication {
     }
 
     @Override
+    public boolean hasCaughtUp() {
+        return true;
+    }
+
+    @Override
     public long safeEnd() {
         return local.safeEnd();
     }

@@ -80,10 +80,12 @@ public record ArrivedRequest(
     }
 
     /// Returns whether the request is idempotent, so that it may be forwarded again when its outcome is unknown.
-    /// This holds for transaction decisions, because only the first one counts, and for unlocks, because
-    /// their client's next lock request waits for them.
+    /// This holds for transaction decisions, because only the first one counts, for unlocks, because their
+    /// client's next lock request waits for them, and for pulls, whose offset commit `delayed` removes.
     public boolean isRepeatable() {
-        return content instanceof Request.EndTransaction || content instanceof ConsumerRequest.UnlockQueues;
+        return content instanceof Request.EndTransaction
+                || content instanceof ConsumerRequest.UnlockQueues
+                || content instanceof Request.Pull;
     }
 
     /// Returns whether another member forwarded the request. If this node declines to execute it, that member may
