@@ -7,8 +7,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/// A group's subscription to a topic (RocketMQ: `SubscriptionData`). `tagHashes` are Java string hashes of the
-/// tags; with `*` both sets are empty.
+/// A group's subscription to a topic (RocketMQ: `SubscriptionData`). `tagHashes` include the Java string hashes of
+/// the tags; with `*` both sets are empty.
 public record Subscription(
         String topic,
         String expression,
@@ -60,10 +60,14 @@ public record Subscription(
         var object = JsonObject.asObject("a subscription", value);
         var hashes = new LinkedHashSet<Integer>();
         for (var code : object.array("codeSet")) hashes.add((int) JsonObject.asLong("codeSet", code));
+        var tags = object.texts("tagsSet").stream().distinct().toList();
+        // Go hashes a tag's UTF-8 bytes, and C++ parses it as a number. The client's own hashes stay, because Go does
+        // not escape its tags, so that one with a backslash arrives changed. Without hashes, everything matches.
+        if (!hashes.isEmpty()) for (var tag : tags) hashes.add(tag.hashCode());
         return new Subscription(
                 object.requiredText("topic"),
                 object.text("subString", ""),
-                object.texts("tagsSet").stream().distinct().toList(),
+                tags,
                 hashes,
                 object.number("subVersion", 0),
                 object.text("expressionType", TAG),

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.trijet.protocol.json.Json;
 import io.trijet.protocol.json.JsonValue;
 import io.trijet.protocol.json.MalformedJsonException;
+import io.trijet.protocol.message.TagHash;
 import io.trijet.protocol.name.ClientVersion;
 import io.trijet.protocol.name.Language;
 import java.lang.foreign.MemorySegment;
@@ -457,5 +458,17 @@ final class BodiesTest {
 
         assertThat(official(info, ConsumerRunningInfo.class).getProperties())
                 .containsEntry(ConsumerRunningInfo.PROP_CLIENT_VERSION, "V5_0_8");
+    }
+
+    /// The hashes are those of the Go and the C++ client. Go writes the last tag without escaping its backslash.
+    @ParameterizedTest
+    @CsvSource({"订单, -1782228175", "paid, 0", "a\\b, 96167"})
+    void a_tag_matches_whatever_hash_its_client_computed(String tag, int hash) {
+        var subscription = Subscription.fromJson(
+                Json.read("{\"topic\":\"T\",\"tagsSet\":[\"" + tag + "\"],\"codeSet\":[\"" + hash + "\"]}"));
+
+        assertThat(subscription.matches(TagHash.of(tag))).isTrue();
+        assertThat(subscription.matches(TagHash.of("other"))).isFalse();
+        assertThat(Subscription.fromJson(subscription.toJson())).isEqualTo(subscription);
     }
 }
