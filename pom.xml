@@ -77,6 +77,8 @@
     <jspecify.version>1.0.1</jspecify.version>
     <rocketmq.version>5.5.1</rocketmq.version>
     <rocketmq.grpc.version>5.2.2</rocketmq.grpc.version>
+    <lz4.version>1.14.1</lz4.version>
+    <zstd.version>1.5.7-28</zstd.version>
     <snakeyaml.version>2.7</snakeyaml.version>
 
     <junit.version>6.1.3</junit.version>

@@ -49,9 +49,9 @@
       <groupId>io.opentelemetry</groupId><artifactId>opentelemetry-api</artifactId><version>1.68.0</version><scope>runtime</scope><optional>true</optional>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
-    <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>1.14.1</version><optional>true</optional></dependency>
+    <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>${lz4.version}</version><optional>true</optional></dependency>
     <!-- With native code for x86-64 and ARM64 only. -->
-    <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>1.5.7-28</version><classifier>cloud</classifier><optional>true</optional></dependency>
+    <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${zstd.version}</version><classifier>cloud</classifier><optional>true</optional></dependency>
   </dependencies>
   <build>
     <plugins>

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Selects a directory from which Netty can load its native library. Netty writes the library to the temporary
+/// Selects a directory from which Netty and zstd can load their native libraries. They write them to the temporary
 /// directory, but hardened machines mount that without execute permission; then the data directory is used.
 public final class NativeTransport {
     private static final Logger LOG = LoggerFactory.getLogger(NativeTransport.class);
@@ -18,14 +18,18 @@ public final class NativeTransport {
     /// loads the first one.
     private static final String DIRECTORY = "io.netty.native.workdir";
 
+    private static final String ZSTD_DIRECTORY = "ZstdTempFolder";
+
     private NativeTransport() {}
 
     /// Selects the directory, and logs a warning if the native library is unavailable. Must be called before any
     /// Netty class is used.
     public static void prepare(Path data) {
         var temporary = Path.of(System.getProperty("java.io.tmpdir", "/tmp"));
-        if (System.getProperty(DIRECTORY) == null)
-            directory(temporary, data).ifPresent(found -> System.setProperty(DIRECTORY, found.toString()));
+        directory(temporary, data).ifPresent(found -> {
+            System.getProperties().putIfAbsent(DIRECTORY, found.toString());
+            System.getProperties().putIfAbsent(ZSTD_DIRECTORY, found.toString());
+        });
         if (!Epoll.isAvailable())
             LOG.warn(
                     "epoll is unavailable, using nio reason=\"{}\" temporaryDirectory={}",

@@ -243,7 +243,8 @@ final class Session implements SessionConnection {
         sendCommand(
                 (command, nonce) -> command.getVerifyMessageCommandBuilder()
                         .setNonce(nonce)
-                        .setMessage(Messages.toClient(message, originalTopic(message), new BodyDecompressor())),
+                        .setMessage(Messages.toClient(
+                                message, originalTopic(message), new BodyDecompressor(caller.language()))),
                 then);
     }
 
@@ -273,7 +274,7 @@ final class Session implements SessionConnection {
         lane.post(() -> latestStream().ifPresent(stream -> {
             var command = TelemetryCommand.newBuilder();
             command.getRecoverOrphanedTransactionCommandBuilder()
-                    .setMessage(Messages.toClient(half, half.topic(), new BodyDecompressor()))
+                    .setMessage(Messages.toClient(half, half.topic(), new BodyDecompressor(caller.language())))
                     .setTransactionId(new TransactionId(brokerName, half.queueOffset(), half.physicalOffset()).write());
             stream.call.send(command.build());
         }));

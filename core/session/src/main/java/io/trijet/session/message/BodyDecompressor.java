@@ -7,27 +7,32 @@ import io.trijet.grpc.wire.Digest;
 import io.trijet.grpc.wire.DigestType;
 import io.trijet.protocol.message.MessageSysFlag;
 import io.trijet.protocol.message.StoredMessage;
+import io.trijet.protocol.name.Language;
+import java.io.IOException;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Optional;
-import java.util.zip.DataFormatException;
-import java.util.zip.Inflater;
 
 /// Decompresses the bodies of one response: remoting clients compress large bodies in a format that not every gRPC
 /// client can read. A few small bodies can inflate to more than a node's memory, so the remaining budget is tracked.
 public final class BodyDecompressor {
     static final int MAX_BYTES = 16 << 20;
 
+    /// The limit that also counts discarded bytes. One oversized body leaves the others their whole budget.
+    private static final int MAX_WORK_BYTES = 2 * MAX_BYTES + (4 << 20);
+
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
     private static final int CHUNK_BYTES = 16 << 10;
 
     private final MessageDigest md5;
-    private int leftBytes = MAX_BYTES;
+    private final Language client;
+    private int keptBytes;
+    private int discardedBytes;
 
-    public BodyDecompressor() {
+    public BodyDecompressor(Language client) {
+        this.client = client;
         try {
             md5 = MessageDigest.getInstance("MD5");
         } catch (NoSuchAlgorithmException e) {
@@ -40,7 +45,7 @@ public final class BodyDecompressor {
     }
 
     public int inflatedBytes() {
-        return MAX_BYTES - leftBytes;
+        return keptBytes + discardedBytes;
     }
 
     /// Wraps the bytes without copying. They must not change afterwards.
@@ -58,27 +63,42 @@ public final class BodyDecompressor {
                 .build();
     }
 
-    /// Returns the uncompressed body. Returns empty if the compression format is unsupported, or if the response's
-    /// decompressed bodies would exceed `MAX_BYTES`. The client then receives the compressed bytes.
+    /// Returns the uncompressed body. Returns empty if it is corrupt or in gzip, or if the response's decompressed
+    /// bodies would exceed `MAX_BYTES`. The client then receives the compressed bytes.
     Optional<ByteString> of(StoredMessage stored) {
         if (!isCompressed(stored)) return Optional.of(view(stored.body()));
-        var inflater = new Inflater();
+        int leftBytes = Math.min(MAX_BYTES - keptBytes, MAX_WORK_BYTES - inflatedBytes());
+        if (leftBytes <= 0) return Optional.empty();
+        var compression = BodyCompression.of(stored.body());
         // This buffer grows without copying.
         var all = ByteString.newOutput();
-        try {
-            inflater.setInput(stored.body().toArray(ValueLayout.JAVA_BYTE));
+        if (decompress(compression, stored.body(), all, leftBytes)) {
+            keptBytes += all.size();
+            return Optional.of(all.toByteString());
+        }
+        discardedBytes += all.size() + compression.readAheadBytes(stored.body());
+        return Optional.empty();
+    }
+
+    /// Decompresses the body into `all`, and returns false if it is corrupt or exceeds `maxBytes`.
+    private static boolean decompress(
+            BodyCompression compression, MemorySegment body, ByteString.Output all, int maxBytes) {
+        try (var input = compression.open(body)) {
             var some = new byte[CHUNK_BYTES];
-            while (!inflater.finished()) {
-                int count = inflater.inflate(some);
-                if (count == 0 || all.size() + count > leftBytes) return Optional.empty();
+            for (int count = input.read(some); count >= 0; count = input.read(some)) {
+                if (all.size() + count > maxBytes) return false;
                 all.write(some, 0, count);
             }
-            return Optional.of(all.toByteString());
-        } catch (DataFormatException _) {
-            return Optional.empty();
-        } finally {
-            leftBytes -= all.size();
-            inflater.end();
+            return true;
+        } catch (IOException | RuntimeException _) {
+            // The libraries report some corrupt input with unchecked exceptions.
+            return false;
         }
+    }
+
+    /// Returns whether the client would discard its whole response if it tried to decompress this body. The Node.js
+    /// client does so for anything but gzip, whereas the others treat only that message as corrupt.
+    boolean failsResponse(StoredMessage stored) {
+        return client == Language.NODE_JS && BodyCompression.of(stored.body()) != BodyCompression.GZIP;
     }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.session.message;
 
+import io.trijet.grpc.wire.Digest;
+import io.trijet.grpc.wire.DigestType;
 import io.trijet.grpc.wire.Encoding;
 import io.trijet.grpc.wire.Message;
 import io.trijet.grpc.wire.MessageType;
@@ -53,6 +55,11 @@ public final class Messages {
             "__BORNHOST",
             PropertyNames.SENDER,
             PropertyNames.TRACE_CONTEXT);
+
+    private static final Digest WRONG_DIGEST = Digest.newBuilder()
+            .setType(DigestType.MD5)
+            .setChecksum("0".repeat(32))
+            .build();
 
     private Messages() {}
 
@@ -116,12 +123,14 @@ public final class Messages {
     public static Message.Builder toClient(StoredMessage stored, String topic, BodyDecompressor bodies) {
         var plain = bodies.of(stored);
         var body = plain.orElseGet(() -> BodyDecompressor.view(stored.body()));
+        // A wrong digest makes the client treat only this message as corrupt, without decompressing it.
+        boolean isMarkedCorrupt = plain.isEmpty() && bodies.failsResponse(stored);
         var message = Message.newBuilder()
                 .setTopic(Resource.newBuilder().setName(topic))
                 .setBody(body);
         var system = message.getSystemPropertiesBuilder()
-                .setBodyDigest(bodies.digest(body))
-                .setBodyEncoding(plain.isPresent() ? Encoding.IDENTITY : Encoding.GZIP)
+                .setBodyDigest(isMarkedCorrupt ? WRONG_DIGEST : bodies.digest(body))
+                .setBodyEncoding(plain.isPresent() || isMarkedCorrupt ? Encoding.IDENTITY : Encoding.GZIP)
                 .setBornTimestamp(Times.point(stored.bornTimestamp()))
                 .setBornHost(stored.bornHost().toString())
                 .setStoreTimestamp(Times.point(stored.storeTimestamp()))

@@ -25,12 +25,13 @@ final class ReceiveResponse {
     private final List<StoredMessage> stored;
     private final List<UnackedMessage> unacked = new ArrayList<>();
     private final List<Message> converted = new ArrayList<>();
-    private final BodyDecompressor bodies = new BodyDecompressor();
+    private final BodyDecompressor bodies;
     private final int stepBytes;
 
     ReceiveResponse(Receive receive, String brokerName, Result.Popped popped, Tuning tuning) {
         stepBytes = tuning.get(STEP_BYTES);
         this.receive = receive;
+        bodies = new BodyDecompressor(receive.call().caller().language());
         storedBytes = popped.bytes();
         stored = popped.messages().stream()
                 .map(bytes -> MessageCodec.decode(bytes, 0))

@@ -15,17 +15,28 @@ import io.trijet.protocol.message.MessageSysFlag;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.message.StoredMessage;
 import io.trijet.protocol.message.WireHost;
+import io.trijet.protocol.name.Language;
 import io.trijet.session.call.Times;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.zip.DeflaterOutputStream;
+import java.util.zip.GZIPOutputStream;
+import org.apache.rocketmq.common.compression.CompressionType;
+import org.apache.rocketmq.common.compression.CompressorFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 final class MessagesTest {
     private static final String ID = "0102FC0000000146390B3AE32E00000000";
@@ -78,7 +89,7 @@ final class MessagesTest {
     @Test
     void a_delivery_time_that_is_no_number_is_left_out() {
         var properties = MessageProperties.of(Map.of(PropertyNames.TIMER_DELIVER_MILLIS, "soon"));
-        var message = Messages.toClient(stored(properties, 0, utf8("body")), "T", new BodyDecompressor());
+        var message = Messages.toClient(stored(properties, 0, utf8("body")), "T", new BodyDecompressor(Language.JAVA));
         assertThat(message.getSystemProperties().hasDeliveryTimestamp()).isFalse();
     }
 
@@ -86,7 +97,7 @@ final class MessagesTest {
     @CsvSource({"1800000000000000, 253402300799", "-9223372036854775808, -62135596800", "1800000000000, 1800000000"})
     void a_time_stays_within_what_clients_can_read(String millis, long seconds) {
         var properties = MessageProperties.of(Map.of(PropertyNames.TIMER_DELIVER_MILLIS, millis));
-        var message = Messages.toClient(stored(properties, 0, utf8("body")), "T", new BodyDecompressor());
+        var message = Messages.toClient(stored(properties, 0, utf8("body")), "T", new BodyDecompressor(Language.JAVA));
         assertThat(message.getSystemProperties().getDeliveryTimestamp().getSeconds())
                 .isEqualTo(seconds);
     }
@@ -98,7 +109,7 @@ final class MessagesTest {
         assertThat(properties.get(PropertyNames.TAGS)).contains("tag");
         assertThat(properties.get(PropertyNames.KEYS)).contains("key-0 common");
 
-        var got = Messages.toClient(stored(properties, 0, utf8("body 0")), "T", new BodyDecompressor())
+        var got = Messages.toClient(stored(properties, 0, utf8("body 0")), "T", new BodyDecompressor(Language.JAVA))
                 .build();
         assertThat(got.getUserPropertiesMap()).containsOnlyKeys("number").containsEntry("number", "0");
         assertThat(got.getBody().toStringUtf8()).isEqualTo("body 0");
@@ -121,7 +132,7 @@ final class MessagesTest {
         var got = Messages.toClient(
                 stored(Messages.properties(sent(_ -> {})), MessageSysFlag.COMPRESSED, zipped.toByteArray()),
                 "T",
-                new BodyDecompressor());
+                new BodyDecompressor(Language.JAVA));
         assertThat(got.getBody().toStringUtf8()).isEqualTo("body 0");
         assertThat(got.getSystemProperties().getBodyEncoding()).isEqualTo(Encoding.IDENTITY);
     }
@@ -134,7 +145,7 @@ final class MessagesTest {
             out.write(new byte[BodyDecompressor.MAX_BYTES / 2 + 1]);
         }
         var large = stored(MessageProperties.NONE, MessageSysFlag.COMPRESSED, zipped.toByteArray());
-        var bodies = new BodyDecompressor();
+        var bodies = new BodyDecompressor(Language.JAVA);
         assertThat(Messages.toClient(large, "T", bodies).getSystemProperties().getBodyEncoding())
                 .isEqualTo(Encoding.IDENTITY);
         var second = Messages.toClient(large, "T", bodies);
@@ -150,5 +161,90 @@ final class MessagesTest {
                 .isEqualTo(MessageType.DELAY);
         assertThat(Messages.typeOf(sent(system -> system.setMessageType(MessageType.TRANSACTION))))
                 .isEqualTo(MessageType.TRANSACTION);
+    }
+
+    /// Compresses as the official remoting client does.
+    private static StoredMessage compressed(CompressionType type, byte[] body, UnaryOperator<byte[]> damage)
+            throws IOException {
+        return stored(
+                MessageProperties.NONE,
+                MessageSysFlag.COMPRESSED | type.getCompressionFlag(),
+                damage.apply(CompressorFactory.getCompressor(type).compress(body, 5)));
+    }
+
+    private static byte[] text(int lineCount) {
+        return utf8(IntStream.range(0, lineCount).mapToObj(i -> "order " + i).collect(Collectors.joining("\n")));
+    }
+
+    @ParameterizedTest
+    @EnumSource(CompressionType.class)
+    void every_compression_of_the_remoting_client_is_plain_for_node_js(CompressionType type) throws IOException {
+        var bodies = new BodyDecompressor(Language.NODE_JS);
+        // The last has several blocks in each format.
+        for (var body : List.of(text(0), text(500), text(400_000))) {
+            var got = Messages.toClient(compressed(type, body, bytes -> bytes), "T", bodies);
+
+            assertThat(Arrays.equals(got.getBody().toByteArray(), body)).isTrue();
+            assertThat(got.getSystemProperties().getBodyEncoding()).isEqualTo(Encoding.IDENTITY);
+            assertThat(got.getSystemProperties().getBodyDigest()).isEqualTo(bodies.digest(got.getBody()));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(CompressionType.class)
+    void an_oversized_or_truncated_body_is_corrupt_for_node_js_and_spares_the_others(CompressionType type)
+            throws IOException {
+        var bodies = new BodyDecompressor(Language.NODE_JS);
+        var oversized = compressed(type, new byte[BodyDecompressor.MAX_BYTES + 1], bytes -> bytes);
+        var truncated = compressed(type, text(500), bytes -> Arrays.copyOf(bytes, bytes.length / 2));
+
+        for (var bad : List.of(oversized, truncated)) {
+            var got = Messages.toClient(bad, "T", bodies);
+            assertThat(got.getSystemProperties().getBodyEncoding()).isEqualTo(Encoding.IDENTITY);
+            assertThat(got.getSystemProperties().getBodyDigest()).isNotEqualTo(bodies.digest(got.getBody()));
+            assertThat(got.getBody().size()).isEqualTo(bad.body().byteSize());
+        }
+        var good = compressed(type, text(500), bytes -> bytes);
+        assertThat(Messages.toClient(good, "T", bodies).getBody().toByteArray()).isEqualTo(text(500));
+    }
+
+    @ParameterizedTest
+    @EnumSource(CompressionType.class)
+    void the_work_for_a_response_of_oversized_bodies_is_bounded(CompressionType type) throws IOException {
+        var bodies = new BodyDecompressor(Language.JAVA);
+        var oversized = compressed(type, new byte[BodyDecompressor.MAX_BYTES + 1], bytes -> bytes);
+
+        for (int i = 0; i < 32; i++) assertThat(bodies.of(oversized)).isEmpty();
+
+        assertThat(bodies.inflatedBytes()).isLessThan(3 * BodyDecompressor.MAX_BYTES);
+    }
+
+    @ParameterizedTest
+    @EnumSource(CompressionType.class)
+    void no_damaged_byte_makes_the_conversion_throw(CompressionType type) throws IOException {
+        var intact = compressed(type, text(50), bytes -> bytes);
+        for (int at = 0; at < intact.body().byteSize(); at++) {
+            var bytes = intact.body().toArray(ValueLayout.JAVA_BYTE);
+            bytes[at] ^= 0x55;
+            var damaged = stored(MessageProperties.NONE, intact.sysFlag(), bytes);
+
+            var got = Messages.toClient(damaged, "T", new BodyDecompressor(Language.NODE_JS));
+
+            assertThat(got.getSystemProperties().getBodyEncoding()).isEqualTo(Encoding.IDENTITY);
+        }
+    }
+
+    @Test
+    void a_gzip_body_reaches_node_js_unchanged() throws IOException {
+        var zipped = new ByteArrayOutputStream();
+        try (var out = new GZIPOutputStream(zipped)) {
+            out.write(text(5));
+        }
+        var stored = stored(MessageProperties.NONE, MessageSysFlag.COMPRESSED, zipped.toByteArray());
+
+        var got = Messages.toClient(stored, "T", new BodyDecompressor(Language.NODE_JS));
+
+        assertThat(got.getSystemProperties().getBodyEncoding()).isEqualTo(Encoding.GZIP);
+        assertThat(got.getBody().toByteArray()).isEqualTo(zipped.toByteArray());
     }
 }

@@ -48,7 +48,7 @@ final class SourceTreeRulesTest {
                     + "|InitialContext|DefaultTyping|JsonTypeInfo|setAccessible|defineClass|javax\\.xml"
                     + "|javax\\.naming|\\.invoke\\(");
 
-    private static final Pattern INFLATING = Pattern.compile("Inflater|GZIP");
+    private static final Pattern INFLATING = Pattern.compile("Inflater|GZIP|LZ4FrameInputStream|ZstdInputStream");
 
     /// Bounded in what it makes of a message.
     private static final Set<String> INFLATES = Set.of(
@@ -57,6 +57,7 @@ final class SourceTreeRulesTest {
             "CopyBatch.java",
             "Messages.java",
             "MirroredProducer.java",
+            "BodyCompression.java",
             "BodyDecompressor.java",
             "RequestReader.java");
 

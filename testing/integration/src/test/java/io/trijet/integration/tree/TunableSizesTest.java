@@ -19,6 +19,7 @@ final class TunableSizesTest {
     private static final List<String> FIXED = List.of(
             // Clients, other nodes or stored files depend on these.
             "AckHandler.MAX_BATCH_MESSAGES",
+            "BodyCompression.LZ4_BLOCK_LIMIT",
             "KeptKeys.BLOCK",
             "QueueLocks.MAX_AT_ONCE",
             "RelayHops.MAX_QUEUED_BYTES",
