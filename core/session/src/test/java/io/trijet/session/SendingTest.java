@@ -9,6 +9,7 @@ import static io.trijet.session.TestClient.shown;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.Limit;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.EndTransactionRequest;
 import io.trijet.grpc.wire.EndTransactionResponse;
@@ -22,9 +23,16 @@ import io.trijet.grpc.wire.Settings;
 import io.trijet.grpc.wire.SystemProperties;
 import io.trijet.grpc.wire.TelemetryCommand;
 import io.trijet.grpc.wire.TransactionResolution;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.Permission;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.message.RecallHandle;
+import io.trijet.protocol.name.Names;
 import io.trijet.protocol.name.QuotaKind;
+import io.trijet.replication.FeatureLevel;
 import io.trijet.session.call.Entries;
 import io.trijet.session.call.Statuses;
 import io.trijet.session.call.Times;
@@ -249,5 +257,68 @@ final class SendingTest {
 
         assertThat(cluster.now().minus(began)).isBetween(Duration.ofSeconds(1), Duration.ofSeconds(6));
         assertThat(receiveAll(TOPIC)).hasSize(12);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void a_cached_route_does_not_bring_a_deleted_topic_back(int node) {
+        var producer = new TestClient(cluster, node, "producer");
+        producer.send(1);
+        var topic = Fields.of("topic", TOPIC);
+        assertThat(cluster.ask(0, RequestCode.DELETE_TOPIC_IN_BROKER, topic, Response.NO_BODY)
+                        .code())
+                .isZero();
+
+        for (int i = 0; i < 3; i++)
+            assertThat(producer.send(List.of(producer.message(TOPIC, _ -> {})))
+                            .getStatus()
+                            .getCode())
+                    .isEqualTo(Code.TOPIC_NOT_FOUND);
+
+        assertThat(cluster.ask(0, RequestCode.GET_ROUTEINFO_BY_TOPIC, topic, Response.NO_BODY)
+                        .code())
+                .isEqualTo(ResponseCode.TOPIC_NOT_EXIST);
+    }
+
+    @Test
+    void a_topic_accepts_messages_on_every_broker_name_as_soon_as_it_has_a_route() {
+        var producer = new TestClient(cluster, 0, "producer");
+        for (int i = 0; i < 3; i++) {
+            var topic = Fields.builder()
+                    .add("topic", "new-" + i)
+                    .add("readQueueNums", 1)
+                    .add("writeQueueNums", 1)
+                    .add("perm", Permission.READ_WRITE);
+            cluster.ask(0, RequestCode.UPDATE_AND_CREATE_TOPIC, topic.build(), Response.NO_BODY);
+
+            producer.send("new-" + i, _ -> {});
+        }
+    }
+
+    @Test
+    void a_group_gets_its_dead_letter_topic_on_every_broker_name_even_at_max_topics() throws IOException {
+        var full = new SimulatedGrpcCluster(
+                List.of(BROKER, "broker-b", "broker-c"),
+                FeatureLevel.NEWEST,
+                settings -> settings.with(settings.limits().with(Limit.MAX_TOPICS, 2)));
+        full.pass(Duration.ofSeconds(5));
+        full.createTopic(TOPIC, 1, "");
+        // Its retry topic is the second.
+        full.createGroup(TestClient.GROUP, "{}");
+        var worker = new TestClient(full, 1, "worker").withStream();
+        worker.send(3);
+
+        for (int i = 0; i < 3; i++) {
+            var message = worker.receive(
+                            receivingSimply(TOPIC).setBatchSize(1).setLongPollingTimeout(Times.duration(1000)))
+                    .getFirst();
+            assertThat(worker.deadLetter(message)).isEqualTo(Code.OK);
+            // The next broker name must create it again.
+            var topic = Fields.of("topic", Names.deadLetterTopic(TestClient.GROUP));
+            assertThat(full.ask(0, RequestCode.DELETE_TOPIC_IN_BROKER, topic, Response.NO_BODY)
+                            .code())
+                    .isZero();
+            full.pass(Duration.ofSeconds(1));
+        }
     }
 }

@@ -214,6 +214,7 @@ public final class SendHandler implements Feature {
                 topic == null ? topics.find(send.defaultTopic()) : null,
                 group == null || isGroupMissing ? null : groups.find(group),
                 group == null ? null : topics.find(Names.deadLetterTopic(group)),
+                group != null && groups.isKnown(group),
                 group != null && !arrival.isSentBack() && isConsumedInOrder.test(group),
                 topic == null && settings.creation().topics() && topicCreator.mayCreate(send.topic()),
                 topics.createdCount() < settings.limits().count(Limit.MAX_TOPICS),

@@ -43,6 +43,7 @@ public final class SendRules {
             @Nullable TopicConfig template,
             @Nullable GroupConfig retryGroup,
             @Nullable TopicConfig deadLetters,
+            boolean isGroupCreated,
             boolean isConsumedInOrder,
             boolean mayCreateTopics,
             boolean hasRoomForTopic,
@@ -126,9 +127,12 @@ public final class SendRules {
         return newTopic(topic, send.queueId(), facts);
     }
 
+    /// Selects the dead-letter topic. That of a created group is exempt from `max-topics`, because a rejected dead
+    /// letter blocks an ordered queue, and the number of such groups has its own limit.
     private static Decision deadLetterTarget(GroupConfig group, Facts facts) {
         if (facts.deadLetters() != null) return new Decision.Accept(facts.deadLetters(), false, -1);
-        return newTopic(TopicConfig.of(Names.deadLetterTopic(group.name()), 1, READ_WRITE), -1, facts);
+        var topic = TopicConfig.of(Names.deadLetterTopic(group.name()), 1, READ_WRITE);
+        return facts.isGroupCreated() ? new Decision.Accept(topic, true, -1) : newTopic(topic, -1, facts);
     }
 
     private static Decision newTopic(TopicConfig topic, int queueId, Facts facts) {

@@ -363,6 +363,7 @@ class SendRulesTest {
                 template,
                 group,
                 deadLetters,
+                false,
                 isConsumedInOrder,
                 mayCreate,
                 hasRoom,

@@ -10,6 +10,7 @@ import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.edit.Difference;
 import io.trijet.protocol.edit.Edit;
 import io.trijet.protocol.edit.EditRejection;
+import io.trijet.protocol.name.Names;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.state.PerBroker;
 import io.trijet.shard.state.StateChange;
@@ -39,7 +40,7 @@ final class TopicEdits implements ConfigMerge.Rules<TopicConfig> {
 
     Optional<EditRejection> plan(List<Edit.PutTopic> puts, List<Edit.DeleteTopic> deletions) {
         var merge = new ConfigMerge<>(context, draft.catalog().topicTable(), this);
-        var rejection = Rejections.first(puts, merge::add).or(() -> countFault(merge.createdCount()));
+        var rejection = Rejections.first(puts, merge::add).or(() -> countFault(merge));
         if (rejection.isPresent()) return rejection;
         var changed = new ArrayList<TopicConfig>();
         for (var topic : merge.merged()) {
@@ -51,11 +52,21 @@ final class TopicEdits implements ConfigMerge.Rules<TopicConfig> {
         return Rejections.first(deletions, this::delete);
     }
 
-    private Optional<EditRejection> countFault(long created) {
-        long count = draft.catalog().topicCount() + created;
+    private Optional<EditRejection> countFault(ConfigMerge<TopicConfig> merge) {
+        long count = draft.catalog().topicCount() + merge.createdCount();
         int max = config.limits().count(Limit.MAX_TOPICS);
-        if (created == 0 || count <= max || !context.isValidated()) return Optional.empty();
+        if (count <= max || !context.isValidated()) return Optional.empty();
+        if (merge.merged().stream().filter(topic -> topic.before().isEmpty()).allMatch(this::isDeadLetterTopicOfGroup))
+            return Optional.empty();
         return Optional.of(Rejections.limitReached("there would be " + count + " topics; max-topics is " + max));
+    }
+
+    /// Returns whether the topic is for the dead letters of an existing group, which `max-topics` never rejects.
+    private boolean isDeadLetterTopicOfGroup(ConfigMerge.Merged<TopicConfig> topic) {
+        return Names.groupOf(topic.name())
+                .filter(group -> Names.isDeadLetterTopic(topic.name())
+                        && !draft.catalog().groupOnEach(config.shards(), group).isEmpty())
+                .isPresent();
     }
 
     /// Merges a topic's per-shard configs into the form that is stored. If all shards in service have the same

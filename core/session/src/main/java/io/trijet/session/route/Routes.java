@@ -140,6 +140,11 @@ public final class Routes {
                             () -> fetch(topic, call, whenFound));
     }
 
+    /// Drops the topic's cached route, because a shard has contradicted it.
+    public void forget(String topic) {
+        known.remove(topic);
+    }
+
     private void fetch(String topic, Call call, Consumer<Lookup> whenFound) {
         broker.send(
                 call,

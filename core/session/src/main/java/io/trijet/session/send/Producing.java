@@ -12,6 +12,7 @@ import io.trijet.grpc.wire.SendResultEntry;
 import io.trijet.protocol.KeyPlacement;
 import io.trijet.protocol.QueueSet.Slot;
 import io.trijet.protocol.Request;
+import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.protocol.message.MessageSysFlag;
 import io.trijet.protocol.message.PropertyNames;
@@ -34,6 +35,11 @@ import java.util.Optional;
 public final class Producing {
     /// The queue id that lets the broker choose the queue.
     private static final int ANY_QUEUE = -1;
+
+    /// How often and at what interval a batch is routed again after a shard has not found its topic.
+    private static final int MAX_REROUTES = 20;
+
+    private static final long REROUTE_NANOS = 100_000_000L;
 
     private final SessionLane lane;
     private final BrokerRequests broker;
@@ -110,13 +116,16 @@ public final class Producing {
                     .map(SendResultEntry.Builder::getStatus)
                     .toList();
             call.answer(response.setStatus(Statuses.summary(statuses)).build());
-        } else if (!call.isOver()) {
-            routes.queuesOf(
-                    batch.topic(), call, found -> send(batch, found, call, () -> sendNext(batches, response, call)));
+        } else {
+            route(batch, MAX_REROUTES, call, () -> sendNext(batches, response, call));
         }
     }
 
-    private void send(SendBatch batch, Routes.Lookup found, Call call, Runnable then) {
+    private void route(SendBatch batch, int reroutes, Call call, Runnable then) {
+        if (!call.isOver()) routes.queuesOf(batch.topic(), call, found -> send(batch, found, reroutes, call, then));
+    }
+
+    private void send(SendBatch batch, Routes.Lookup found, int reroutes, Call call, Runnable then) {
         if (found.placement().current().isEmpty()) {
             batch.rejected(
                     found.queues().isEmpty()
@@ -130,6 +139,12 @@ public final class Producing {
         }
         var slot = place(batch.messageGroup(), found.placement());
         broker.send(call, slot.broker(), batch.request(slot.queueId()), result -> {
+            if (result.code() == ResponseCode.TOPIC_NOT_EXIST && reroutes > 0) {
+                // Either the topic was deleted, or it is so new that the shard's leader does not know it yet.
+                routes.forget(batch.topic());
+                call.after(REROUTE_NANOS, () -> route(batch, reroutes - 1, call, then));
+                return;
+            }
             batch.ended(slot.broker(), result);
             then.run();
         });

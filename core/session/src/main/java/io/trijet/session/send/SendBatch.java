@@ -77,13 +77,14 @@ final class SendBatch {
         return system.hasMessageGroup() ? Optional.of(system.getMessageGroup()) : Optional.empty();
     }
 
-    /// Builds the send request. A version 5 producer's group is named after its topic.
+    /// Builds the send request. A version 5 producer's group is named after its topic. The request names no
+    /// template, so that a cached route cannot bring a deleted topic back.
     Request.Send request(int queueId) {
         boolean isBatch = parts.size() > 1;
         return new Request.Send(
                 topic(),
                 topic(),
-                Names.TEMPLATE_TOPIC,
+                "",
                 0,
                 queueId,
                 Messages.sysFlag(first),
