@@ -76,7 +76,7 @@ function Clients({ clients }: { clients: ConnectedClient[] }) {
     <LongTable
       caption="Clients"
       rows={clients}
-      keyOf={({ client }) => client}
+      keyOf={({ client, address }) => `${client} ${address}`}
       columns={[
         { title: 'client', value: ({ client }) => client, show: ({ client }) => client },
         { title: 'address', value: ({ address }) => address, show: ({ address }) => address },

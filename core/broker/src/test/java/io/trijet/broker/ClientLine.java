@@ -31,6 +31,7 @@ public final class ClientLine implements Connection {
     private int lastOpaque;
     private long windowBytes;
     public long spareBytes = Long.MAX_VALUE;
+    public int localPort;
 
     ClientLine(World world, Address remote) {
         this.world = world;
@@ -82,6 +83,11 @@ public final class ClientLine implements Connection {
     /// The client goes away.
     public void hangUp() {
         close("the client closed it");
+    }
+
+    @Override
+    public int localPort() {
+        return localPort;
     }
 
     @Override

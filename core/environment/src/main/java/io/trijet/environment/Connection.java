@@ -19,6 +19,11 @@ public interface Connection {
         return false;
     }
 
+    /// Returns the port of this node to which a remoting client connected, or 0 for any other connection.
+    default int localPort() {
+        return 0;
+    }
+
     /// Sends `bytes`, which may be reused once the call returns. Does nothing on a closed connection.
     void push(MemorySegment bytes);
 

@@ -27,6 +27,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /// Handles queries for the members of consumer groups and for producers, on whichever node they registered.
 ///
@@ -89,7 +90,7 @@ public final class ClientQueries implements Feature {
             return;
         }
         var body = new ConsumerConnections(
-                connections(known.consumersOf(request.group())),
+                connections(known.processesOf(request.group())),
                 membership.type(),
                 membership.model(),
                 membership.from(),
@@ -98,10 +99,15 @@ public final class ClientQueries implements Feature {
     }
 
     private void members(String group, Exchange exchange) {
+        var sharing = known.sharedIdsOf(group).values().stream()
+                .flatMap(List::stream)
+                .map(ClientQueries::connectionOf)
+                .collect(Collectors.toSet());
         var members = known.connectionsOf(group).stream()
                 .map(client -> new GroupMembers.Member(
                         connectionOf(client),
-                        Objects.requireNonNull(client.memberships().get(group))))
+                        Objects.requireNonNull(client.memberships().get(group)),
+                        sharing.contains(connectionOf(client))))
                 .toList();
         exchange.answer(responses.encode(
                 new GroupMembers(members).toJson(),

@@ -18,7 +18,7 @@ import java.util.Optional;
 /// Messages between nodes about their registered clients, as JSON: a client is encoded as its own heartbeat.
 ///
 /// `boot` identifies the sending process and `sequence` counts its updates; a node that detects a gap requests the full
-/// state. Earlier versions ignore a client's `user` and `secretId`, and do not send them.
+/// state. Earlier versions ignore a client's `user`, `secretId` and `sharedPort`, and do not send them.
 record RegistrationMessage(Kind kind, long boot, long sequence, int part, int parts, List<Entry> entries) {
     enum Kind {
         /// Announces the sender's current sequence number.
@@ -96,6 +96,9 @@ record RegistrationMessage(Kind kind, long boot, long sequence, int part, int pa
         entry.client
                 .flatMap(Client::signer)
                 .ifPresent(signer -> json.put("user", signer.user()).put("secretId", signer.secretId()));
+        entry.client
+                .filter(client -> client.sharedPort() != 0)
+                .ifPresent(client -> json.put("sharedPort", client.sharedPort()));
         return json.build();
     }
 
@@ -116,7 +119,8 @@ record RegistrationMessage(Kind kind, long boot, long sequence, int part, int pa
                                 Address.parse(json.requiredText("address")),
                                 Language.valueOf(json.requiredText("language")),
                                 json.integer("version", 0))
-                        .signedBy(signer));
+                        .signedBy(signer)
+                        .sharingIdAt(json.integer("sharedPort", 0)));
         return new Entry(json.requiredText("connection"), client);
     }
 }

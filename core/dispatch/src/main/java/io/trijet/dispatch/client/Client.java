@@ -19,6 +19,8 @@ import java.util.stream.Collectors;
 /// One registered client, as its latest heartbeat described it: its producer groups, and its membership in each
 /// consumer group, by group name. Every heartbeat carries the full state. It has a `signer` if its node enforces
 /// authentication and reports who signed that heartbeat.
+///
+/// `sharedPort` is the port of its node at which another process has used the same id, or 0.
 public record Client(
         String id,
         Address address,
@@ -26,7 +28,8 @@ public record Client(
         int version,
         SortedSet<String> producerGroups,
         SortedMap<String, ConsumerRegistration> memberships,
-        Optional<Signer> signer) {
+        Optional<Signer> signer,
+        int sharedPort) {
     private static final int BYTES_OF_A_RECORD = 100;
     private static final int BYTES_OF_AN_ENTRY = 50;
 
@@ -45,17 +48,21 @@ public record Client(
         }
         var producerGroups = new TreeSet<>(heartbeat.producerGroups());
         return new Client(
-                heartbeat.clientId(), address, language, version, producerGroups, memberships, Optional.empty());
+                heartbeat.clientId(), address, language, version, producerGroups, memberships, Optional.empty(), 0);
     }
 
     public Client signedBy(Optional<Signer> other) {
-        return new Client(id, address, language, version, producerGroups, memberships, other);
+        return new Client(id, address, language, version, producerGroups, memberships, other, sharedPort);
+    }
+
+    public Client sharingIdAt(int port) {
+        return new Client(id, address, language, version, producerGroups, memberships, signer, port);
     }
 
     Client withoutProducerGroup(String group) {
         var others = new TreeSet<>(producerGroups);
         others.remove(group);
-        return new Client(id, address, language, version, others, memberships, signer);
+        return new Client(id, address, language, version, others, memberships, signer, sharedPort);
     }
 
     public Client withoutMembership(String group) {
@@ -65,7 +72,7 @@ public record Client(
     }
 
     Client withMemberships(SortedMap<String, ConsumerRegistration> others) {
-        return new Client(id, address, language, version, producerGroups, others, signer);
+        return new Client(id, address, language, version, producerGroups, others, signer, sharedPort);
     }
 
     /// Returns this client restricted to the groups and topics that `known` also has.
@@ -115,7 +122,7 @@ public record Client(
     }
 
     Client withGroups(SortedSet<String> producers, SortedMap<String, ConsumerRegistration> consumers) {
-        return new Client(id, address, language, version, producers, consumers, signer);
+        return new Client(id, address, language, version, producers, consumers, signer, sharedPort);
     }
 
     boolean isIdle() {

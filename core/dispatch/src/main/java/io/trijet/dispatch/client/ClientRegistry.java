@@ -36,6 +36,9 @@ public final class ClientRegistry {
     /// The maximum number of tags in one subscription.
     static final int MAX_TAGS = 1024;
 
+    /// How long a client's heartbeat may still arrive on a connection that it has replaced.
+    private static final long REPLACEMENT_NANOS = 5_000_000_000L;
+
     /// Limits for registered clients, and the time after which one expires without another heartbeat.
     public record Limits(int clients, int groupsPerClient, int subscriptionsPerGroup, long bytes, long expiryNanos) {
         public Limits {
@@ -63,11 +66,11 @@ public final class ClientRegistry {
         record TooMany(String why) implements Registration {}
     }
 
-    /// A client's registration on one connection, with the time of its latest heartbeat. Entries are numbered in
-    /// registration order.
-    public record Entry(long number, Client client, long lastHeartbeatNanos) {
+    /// A client's registration on one connection, with the times of its first and latest heartbeat. Entries are
+    /// numbered in registration order.
+    public record Entry(long number, Client client, long firstHeartbeatNanos, long lastHeartbeatNanos) {
         Entry with(Client newClient) {
-            return new Entry(number, newClient, lastHeartbeatNanos);
+            return new Entry(number, newClient, firstHeartbeatNanos, lastHeartbeatNanos);
         }
     }
 
@@ -114,12 +117,41 @@ public final class ClientRegistry {
                     "registered clients would take " + grown + " bytes, max-registered-bytes is " + limits.get().bytes);
         var rejection = memory.rejection(before, client);
         if (rejection.isPresent()) return new Registration.TooMany(rejection.get());
+        if (before != null && before.id().equals(client.id())) client = client.sharingIdAt(before.sharedPort());
         client = memory.retain(client);
         var changed = replace(connection, before, client);
         var known = entries.get(connection);
-        put(connection, new Entry(known == null ? count++ : known.number, client, nowNanos));
+        var entry = known == null
+                ? new Entry(count++, client, nowNanos, nowNanos)
+                : new Entry(known.number, client, known.firstHeartbeatNanos, nowNanos);
+        put(connection, entry);
+        if (!client.memberships().isEmpty()) detectSharedId(connection, entry);
         return new Registration.Registered(
                 changed, client.memberships().size() == reported.memberships().size());
+    }
+
+    /// Marks the connections of different processes that use one client id. A client has one connection to each
+    /// port, and never returns to one that it has replaced. So a heartbeat on an older connection, well after a
+    /// newer one has registered at the same port, comes from another process.
+    private void detectSharedId(Connection older, Entry renewed) {
+        int port = older.localPort();
+        if (port == 0) return;
+        var id = renewed.client.id();
+        var newer = byId.subMap(new IdKey(id, renewed.number + 1), new IdKey(id, Long.MAX_VALUE));
+        for (var other : List.copyOf(newer.values())) {
+            long firstNanos = Objects.requireNonNull(entries.get(other)).firstHeartbeatNanos;
+            if (other.localPort() != port || renewed.lastHeartbeatNanos - firstNanos < REPLACEMENT_NANOS) continue;
+            markSharedId(older, port);
+            markSharedId(other, port);
+        }
+    }
+
+    private void markSharedId(Connection connection, int port) {
+        var entry = Objects.requireNonNull(entries.get(connection));
+        if (entry.client.sharedPort() == port) return;
+        var marked = entry.client.sharingIdAt(port);
+        put(connection, entry.with(marked));
+        listener.accept(connection, marked);
     }
 
     /// Removes the registration of a closed connection.
@@ -264,8 +296,9 @@ public final class ClientRegistry {
                         + ", max-subscriptions-per-group is " + limits.get().subscriptionsPerGroup;
             }
             for (var subscription : membership.subscriptions()) {
-                int tags = Math.max(
-                        subscription.tags().size(), subscription.tagHashes().size());
+                // A tag can have two hashes: the client's and the broker's.
+                int named = subscription.tags().size();
+                int tags = Math.max(named, subscription.tagHashes().size() - named);
                 if (tags > MAX_TAGS) {
                     return tags + " tags in one subscription of group " + membership.group() + ", the maximum is "
                             + MAX_TAGS;

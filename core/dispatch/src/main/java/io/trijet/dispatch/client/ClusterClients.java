@@ -2,13 +2,16 @@
 package io.trijet.dispatch.client;
 
 import io.trijet.environment.Connection;
+import io.trijet.environment.NodeId;
 import io.trijet.protocol.body.ConsumerRegistration;
 import io.trijet.protocol.body.Subscription;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -43,6 +46,36 @@ public final class ClusterClients {
         for (var connection : registry.consumersOf(group)) add(byId, registry.client(connection));
         for (var client : remote.consumersOf(group)) add(byId, client);
         return byId.values();
+    }
+
+    /// Returns the members of a consumer group, one per process as far as that is known.
+    public List<Client> processesOf(String group) {
+        var shared = sharedIdsOf(group);
+        return consumersOf(group).stream()
+                .flatMap(client -> shared.getOrDefault(client.id(), List.of(client)).stream())
+                .toList();
+    }
+
+    /// Returns the client ids that several processes of a consumer group use, each with one connection per process.
+    /// Those are the connections to one port of one node: the port at which most of them were found.
+    public Map<String, List<Client>> sharedIdsOf(String group) {
+        record Port(String clientId, Optional<NodeId> node, int number) {}
+        var byPort = new LinkedHashMap<Port, List<Client>>();
+        for (var location : locateConsumers(group).toList()) {
+            var client = location.client();
+            if (client.sharedPort() == 0) continue;
+            var node = location instanceof ClientLocation.Remote other
+                    ? Optional.of(other.node())
+                    : Optional.<NodeId>empty();
+            byPort.computeIfAbsent(new Port(client.id(), node, client.sharedPort()), _ -> new ArrayList<>())
+                    .add(client);
+        }
+        var byId = new TreeMap<String, List<Client>>();
+        byPort.forEach((port, clients) -> {
+            if (clients.size() > 1)
+                byId.merge(port.clientId, clients, (one, other) -> other.size() > one.size() ? other : one);
+        });
+        return byId;
     }
 
     /// Returns the members of a consumer group, one per connection.

@@ -250,6 +250,7 @@ record ConsumerGroups(NodeQueries node, ClusterQueries cluster, Supplier<List<Fa
             var facts = new LagCauses.Facts(
                     configs.stream().anyMatch(config -> !config.consumeEnabled()),
                     configs.stream().anyMatch(GroupConfig::orderly),
+                    broadcasts(),
                     connected,
                     queues.orElse(List.of()),
                     owners.expiringLocks(),

@@ -8,13 +8,14 @@ import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.Subscription;
 import io.trijet.protocol.name.ClientVersion;
 import io.trijet.protocol.name.Names;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 
 /// The clients of one consumer group, each of which may have several connections. Pure.
 record GroupClients(GroupMembers all) {
@@ -32,15 +33,23 @@ record GroupClients(GroupMembers all) {
         return ids;
     }
 
-    /// Returns one entry per client, sorted by id, with the client's newest subscriptions.
+    /// Returns one entry per process, sorted by client id, with its newest subscriptions.
     List<ConnectedClient> connected() {
-        var newest = new TreeMap<String, GroupMembers.Member>();
-        for (var member : all.members())
-            newest.merge(
-                    member.connection().clientId(),
-                    member,
-                    BinaryOperator.maxBy(Comparator.comparingLong(GroupClients::version)));
-        return newest.values().stream().map(GroupClients::client).toList();
+        var byId = all.members().stream()
+                .collect(Collectors.groupingBy(
+                        member -> member.connection().clientId(), TreeMap::new, Collectors.toList()));
+        return byId.values().stream()
+                .flatMap(connections -> processes(connections).stream())
+                .map(GroupClients::client)
+                .toList();
+    }
+
+    /// Selects one connection of each process from those with one client id.
+    private static List<GroupMembers.Member> processes(List<GroupMembers.Member> connections) {
+        var sharing = connections.stream().filter(GroupMembers.Member::sharesId).toList();
+        return sharing.isEmpty()
+                ? List.of(Collections.max(connections, Comparator.comparingLong(GroupClients::version)))
+                : sharing;
     }
 
     private static long version(GroupMembers.Member member) {

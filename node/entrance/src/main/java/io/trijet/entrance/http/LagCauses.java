@@ -32,6 +32,7 @@ final class LagCauses {
     record Facts(
             boolean isPaused,
             boolean isOrdered,
+            boolean broadcasts,
             List<ConnectedClient> clients,
             List<ConsumedQueue> queues,
             Map<MessageQueue, ExpiringLock> expiringLocks,
@@ -71,6 +72,7 @@ final class LagCauses {
                     ? List.of(new LagCause("no-consumer", "No consumer of the group is connected."))
                     : List.of();
         var causes = new ArrayList<LagCause>();
+        if (!group.broadcasts) causes.addAll(sharedIds(group.clients));
         differing(group.clients).ifPresent(causes::add);
         group.failing.map(LagCauses::failing).ifPresent(causes::add);
         if (!isBehind) return causes;
@@ -103,6 +105,24 @@ final class LagCauses {
             group.rates.map(LagCauses::pace).ifPresent(causes::add);
         if (group.retrying() > 0 && blocked.isEmpty()) causes.add(retries(group.retrying()));
         return causes;
+    }
+
+    /// Reports the client ids that several processes use, up to `MAX_NAMED`.
+    private static List<LagCause> sharedIds(List<ConnectedClient> clients) {
+        var byId = clients.stream()
+                .collect(Collectors.groupingBy(ConnectedClient::client, TreeMap::new, Collectors.toList()));
+        return byId.values().stream()
+                .filter(same -> same.size() > 1)
+                .limit(MAX_NAMED)
+                .map(same -> new LagCause(
+                        "client-id-shared",
+                        same.size() + " consumers use the client id "
+                                + same.getFirst().client() + ", among them "
+                                + same.getFirst().address() + " and "
+                                + same.getLast().address()
+                                + ". They get the same queues and locks, so messages are consumed twice:"
+                                + " give each its own instance name."))
+                .toList();
     }
 
     /// Detects clients with different subscriptions. Brokers use the newest subscription, so each client drops, or

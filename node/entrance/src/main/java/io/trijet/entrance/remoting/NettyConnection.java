@@ -13,6 +13,7 @@ import io.trijet.protocol.CloseDetection;
 import io.trijet.runtime.SocketWriter;
 import io.trijet.runtime.buffer.ConnectionMemory;
 import java.lang.foreign.MemorySegment;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -65,6 +66,11 @@ final class NettyConnection implements Connection, SendBacklog.Source {
     @Override
     public Address remote() {
         return remote;
+    }
+
+    @Override
+    public int localPort() {
+        return channel.localAddress() instanceof InetSocketAddress local ? local.getPort() : 0;
     }
 
     @Override

@@ -4,6 +4,7 @@ package io.trijet.entrance.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.api.answer.ConsolePages.ClientSubscription;
+import io.trijet.api.answer.ConsolePages.ConnectedClient;
 import io.trijet.protocol.body.ClientConnection;
 import io.trijet.protocol.body.ConsumeFrom;
 import io.trijet.protocol.body.ConsumeType;
@@ -13,6 +14,7 @@ import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.Subscription;
 import io.trijet.protocol.name.Language;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class GroupClientsTest {
@@ -24,7 +26,8 @@ final class GroupClientsTest {
                         ConsumeType.CONSUME_PASSIVELY,
                         MessageModel.CLUSTERING,
                         ConsumeFrom.CONSUME_FROM_LAST_OFFSET,
-                        List.of(subscriptions)));
+                        List.of(subscriptions)),
+                false);
     }
 
     @Test
@@ -41,5 +44,20 @@ final class GroupClientsTest {
         assertThat(clients).hasSize(1);
         assertThat(clients.getFirst().subscriptions())
                 .containsExactly(new ClientSubscription("T", "a || b"), new ClientSubscription("U", "*"));
+    }
+
+    @Test
+    void each_process_that_shares_a_client_id_is_listed() {
+        var members = Stream.of("10.0.0.1:1", "10.0.0.1:2", "10.0.0.2:1", "10.0.0.2:2")
+                .map(address -> connection(address))
+                .map(each -> new GroupMembers.Member(
+                        each.connection(),
+                        each.registration(),
+                        each.connection().address().endsWith(":2")))
+                .toList();
+
+        assertThat(new GroupClients(new GroupMembers(members)).connected())
+                .extracting(ConnectedClient::address)
+                .containsExactly("10.0.0.1:2", "10.0.0.2:2");
     }
 }

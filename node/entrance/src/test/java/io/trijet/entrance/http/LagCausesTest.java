@@ -23,6 +23,7 @@ class LagCausesTest {
     private boolean isPaused;
     private Optional<ConsolePages.FailingGroup> failing = Optional.empty();
     private boolean isOrdered;
+    private boolean broadcasts;
     private Map<MessageQueue, QueueOwners.ExpiringLock> expiring = Map.of();
     private boolean isLate = true;
     private List<ConnectedClient> clients = List.of(client("a", "*"), client("b", "*"));
@@ -74,6 +75,7 @@ class LagCausesTest {
         return LagCauses.of(new LagCauses.Facts(
                 isPaused,
                 isOrdered,
+                broadcasts,
                 clients,
                 List.of(queues),
                 expiring,
@@ -180,5 +182,22 @@ class LagCausesTest {
     void a_group_that_only_fails_has_a_cause_without_lag() {
         failing = Optional.of(new ConsolePages.FailingGroup("g", 5, 5));
         assertThat(kinds(pulled(0, "a", false, 0))).containsExactly("failing");
+    }
+
+    @Test
+    void a_shared_client_id_and_differing_filters_are_named_even_without_lag() {
+        isLate = false;
+        clients = List.of(client("a", "x"), client("a", "x || y"), client("b", "x"));
+
+        assertThat(kinds(pulled(0, "a", false, 0))).containsExactly("client-id-shared", "subscriptions-differ");
+        assertThat(causes().getFirst().text()).startsWith("2 consumers use the client id a,");
+    }
+
+    @Test
+    void broadcasting_consumers_may_share_a_client_id() {
+        broadcasts = true;
+        clients = List.of(client("a", "*"), client("a", "*"));
+
+        assertThat(kinds()).isEmpty();
     }
 }
