@@ -419,6 +419,18 @@ public final class ConsumerWorld {
         return ask(node, line, RequestCode.HEART_BEAT, Fields.NONE, heartbeat.encode());
     }
 
+    /// Registers a pull consumer of all messages. Unlike a push consumer, it does not start its group in the topic.
+    public Frame registerPullConsumer(ClientLine line, String client, String group, String topic) {
+        var consumer = new ConsumerRegistration(
+                group,
+                ConsumeType.CONSUME_ACTIVELY,
+                MessageModel.CLUSTERING,
+                ConsumeFrom.CONSUME_FROM_LAST_OFFSET,
+                List.of(Subscription.ofTags(topic, Subscription.ALL, 1)));
+        var heartbeat = new Heartbeat(client, List.of("CLIENT_INNER_PRODUCER"), List.of(consumer), 0, false);
+        return ask(leader(), line, RequestCode.HEART_BEAT, Fields.NONE, heartbeat.encode());
+    }
+
     /// A pull of a push consumer, which waits up to 15 s.
     public static Fields pull(String group, String topic, int queueId, long offset) {
         return pull(group, topic, queueId, offset, 2, 15_000, null, 1);

@@ -50,7 +50,7 @@ class EveryCommandTest {
 
     /// Adds the fields that the request must have one by one, as the broker asks for them.
     private boolean isHandled(String brokerName, Command command) {
-        var fields = new TreeMap<>(Map.of("subject", "User:ann", "scope", "user:ann"));
+        var fields = new TreeMap<>(Map.of("subject", "User:ann", "scope", "user:ann", "policy", "END"));
         while (true) {
             long malformed = cluster.node(0).count(BrokerMetric.REQUESTS_MALFORMED);
             var answer = ask(brokerName, command, fields);

@@ -74,7 +74,7 @@ final class IsolatedLeaderTest {
     void during_a_transfer_it_does_not_tell_a_new_group_that_there_is_nothing_to_pop() {
         var pop = Fields.of(
                 "consumerGroup",
-                "g",
+                "new",
                 "topic",
                 "T",
                 "queueId",
@@ -85,6 +85,9 @@ final class IsolatedLeaderTest {
                 "10000",
                 "pollTime",
                 "100");
+        // The group's start is stored, but a queue that is added later has no offset yet.
+        world.ask(leader, line, RequestCode.POP_MESSAGE, pop);
+        world.createTopic("T", 8);
         world.network.isolate(leader.machine.id());
         world.post(leader, world.connect(), RequestCode.POP_MESSAGE, pop);
         int waiting = world.post(leader, line, RequestCode.POP_MESSAGE, pop);

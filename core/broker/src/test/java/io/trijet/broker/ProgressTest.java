@@ -36,6 +36,9 @@ final class ProgressTest {
         assertThat(client.ask(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, Fields.NONE, group)
                         .code())
                 .isZero();
+        // A queue's first commit would wait for the followers.
+        var first = Fields.builder().addAllExcept(PROGRESS, "commitOffset").add("commitOffset", 0);
+        client.ask(RequestCode.UPDATE_CONSUMER_OFFSET, first.build());
         cluster.pass(Duration.ofSeconds(1));
         cluster.network.cutOneWay(new NodeId("n1"), new NodeId("n0"));
         cluster.network.cutOneWay(new NodeId("n2"), new NodeId("n0"));

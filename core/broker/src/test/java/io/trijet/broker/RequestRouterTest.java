@@ -279,11 +279,11 @@ class RequestRouterTest {
 
         assertThat(TestClient.field(client.ask(RequestCode.QUERY_CONSUMER_OFFSET, offset("broker-c")), "offset"))
                 .isEqualTo("1");
-        assertThat(client.ask(RequestCode.QUERY_CONSUMER_OFFSET, offset("broker-a", "setZeroIfNotFound", "false"))
-                        .code())
-                .isEqualTo(ResponseCode.QUERY_NOT_FOUND);
+        assertThat(TestClient.field(client.ask(RequestCode.QUERY_CONSUMER_OFFSET, offset("broker-a")), "offset"))
+                .isEqualTo("0");
         cluster.pass(Duration.ofSeconds(1));
-        assertThat(cluster.node(0).shard(2).state().offsetCount()).isEqualTo(1);
+        assertThat(cluster.node(0).shard(2).state().offset("g", new QueueKey("T", 0)))
+                .hasValue(1);
 
         for (int shard = 0; shard < 3; shard++) {
             var deleted = client(1, shard).ask(RequestCode.DELETE_TOPIC_IN_BROKER, Fields.of("topic", "T"));

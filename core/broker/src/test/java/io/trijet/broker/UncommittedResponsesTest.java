@@ -41,7 +41,7 @@ final class UncommittedResponsesTest {
     @BeforeEach
     void createTopicAndGroup() {
         world.createTopic("T", 1);
-        world.heartbeat(world.leader(), world.connect(), "c1", "g", "T", "*");
+        world.registerPullConsumer(world.connect(), "c1", "g", "T");
     }
 
     @ParameterizedTest

@@ -19,6 +19,7 @@ final class CommandTable {
                     UserRequest.COMMANDS,
                     EditRequest.COMMANDS,
                     TransactionRequest.COMMANDS,
+                    StartRequest.COMMANDS,
                     List.of(PushToClient.COMMAND),
                     SettingsRequest.COMMANDS)
             .flatMap(List::stream)

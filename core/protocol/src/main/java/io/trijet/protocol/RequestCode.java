@@ -157,6 +157,8 @@ public final class RequestCode {
 
     /// A Trijet extension, sent by nodes for their version 5 consumers.
     public static final int CONFIRM_OFFERS = 4090;
+    public static final int STORE_START = 4091;
+    public static final int FIND_START = 4092;
 
     public static final int POP_MESSAGE = 200_050;
     public static final int ACK_MESSAGE = 200_051;

@@ -70,6 +70,9 @@ public final class FeatureLevel {
     /// The level that adds offers of popped messages, and the cancellation of forwarded pops.
     public static final int OFFERS = 6;
 
+    /// The level that adds the stored starts of consumer groups, and the first offsets of queues.
+    public static final int STARTS = 6;
+
     public static final int NEWEST = LOCK_AGES;
 
     private static final String FILE = "LEVEL";

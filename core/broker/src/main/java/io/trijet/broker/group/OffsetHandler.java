@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
+import io.trijet.broker.start.GroupStarts;
+import io.trijet.broker.start.PolicyQuestions;
+import io.trijet.broker.start.ShardStart;
 import io.trijet.controller.group.SubscriptionGroups;
 import io.trijet.dispatch.client.SharedMemberships;
 import io.trijet.environment.ColdReadException;
 import io.trijet.protocol.ConsumerRequest;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.StartRequest;
 import io.trijet.protocol.body.ConsumeFrom;
 import io.trijet.protocol.name.Names;
 import io.trijet.replication.Leadership;
@@ -18,6 +22,7 @@ import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.QueueKey;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -25,9 +30,9 @@ import java.util.function.Supplier;
 
 /// Handles queries and commits of a group's offsets.
 ///
-/// Owned by the shard's lane. "Not found" makes a client start by its own policy, possibly at the end, so it is
-/// returned only for a group that never consumed the queue, and only if that skips nothing (`StartOffsetRule`,
-/// `GroupStarts`).
+/// Owned by the shard's lane. A group without an offset gets its stored start (`GroupStarts`). "Not found" makes a
+/// client start by its own policy, so it is returned only to learn that policy, to tools, and where no start can be
+/// stored (`StartOffsetRule`, `InferredStarts`).
 public final class OffsetHandler implements Feature {
     /// The shard components used to read and change offsets.
     public record Parts(
@@ -37,13 +42,15 @@ public final class OffsetHandler implements Feature {
             MessageWriter writer,
             SharedMemberships memberships,
             StaleOffsets stale,
-            OffsetResets resets) {}
+            OffsetResets resets,
+            GroupStarts starts,
+            PolicyQuestions questions) {}
 
     private final OffsetRequests requests;
     private final Parts parts;
     private final ConsumerOffsets offsets;
     private final SubscriptionGroups groups;
-    private final GroupStarts starts;
+    private final InferredStarts inferred;
     private final ConsumeQueues queues;
     private final Replication replication;
     private final LateCommits lateCommits = new LateCommits();
@@ -53,12 +60,12 @@ public final class OffsetHandler implements Feature {
             Parts parts,
             ConsumerOffsets offsets,
             SubscriptionGroups groups,
-            GroupStarts starts) {
+            InferredStarts inferred) {
         this.requests = requests;
         this.parts = parts;
         this.offsets = offsets;
         this.groups = groups;
-        this.starts = starts;
+        this.inferred = inferred;
         queues = parts.queues;
         replication = parts.replication;
     }
@@ -82,10 +89,10 @@ public final class OffsetHandler implements Feature {
     }
 
     private void query(ConsumerRequest.QueryConsumerOffset request, Exchange exchange) {
-        var requester = exchange.request().fields().get(GroupStarts.QUEUES_OF_SHARD);
+        var requester = exchange.request().fields().get(InferredStarts.QUEUES_OF_SHARD);
         if (requester != null) {
             if (requests.knowsEnds(exchange))
-                exchange.answer(starts.answer(request.group(), request.topic(), requester));
+                exchange.answer(inferred.answer(request.group(), request.topic(), requester));
             return;
         }
         if (!requests.exists(request.topic(), request.queueId(), exchange) || isForTheLeader(exchange)) return;
@@ -110,7 +117,13 @@ public final class OffsetHandler implements Feature {
 
     private void neverConsumed(ConsumerRequest.QueryConsumerOffset request, QueueKey queue, Exchange exchange) {
         boolean mayStart = request.zeroIfNotFound() && !offsets.answersWithoutLeader();
-        if (mayStart && groups.find(request.group()) != null) starts.record(request.group(), request.topic());
+        if (mayStart && groups.find(request.group()) != null) {
+            if (parts.starts.isEnabled()) {
+                start(request.group(), queue, exchange);
+                return;
+            }
+            inferred.record(request.group(), request.topic());
+        }
         var members = parts.memberships.of(request.group());
         var start = StartOffsetRule.decide(
                 new StartOffsetRule.Range(queues.minOffset(queue), queues.maxOffset(queue), queues.mayBeWhole(queue)),
@@ -132,6 +145,44 @@ public final class OffsetHandler implements Feature {
         }
     }
 
+    /// Responds with the group's start in the queue, once that is committed.
+    private void start(String group, QueueKey queue, Exchange exchange) {
+        var wish = parts.starts.registeredWish(group, queue.topic());
+        boolean isOptional = wish.policy() == StartRequest.Policy.UNKNOWN && !parts.starts.hasHistory(queue);
+        parts.starts.find(
+                wish,
+                isOptional,
+                start -> exchange.guard(() -> {
+                    if (start.isEmpty() && !isOptional) {
+                        rejectUnknownStart(group, queue, exchange);
+                        return;
+                    }
+                    start.ifPresent(known -> parts.starts.adopt(group, queue.topic(), known));
+                    offsets.readCommitted(exchange, () -> offsets.committed(group, queue), committed -> {
+                        if (committed.isPresent()) exchange.answer(OffsetRequests.response(committed.getAsLong()));
+                        else answerStart(wish, queue, start, exchange);
+                    });
+                }));
+    }
+
+    private void answerStart(StartRequest.Wish wish, QueueKey queue, Optional<ShardStart> start, Exchange exchange) {
+        if (start.isEmpty()) {
+            exchange.answer(OffsetRequests.response(queues.minOffset(queue)));
+        } else if (parts.starts.awaitsPolicy(queue, start.get(), wish)) {
+            parts.questions.asked(exchange.connection().remote(), wish.group(), queue, start.get());
+            notFound(wish.group(), queue, exchange);
+        } else {
+            exchange.answer(OffsetRequests.response(parts.starts.offsetIn(queue, start.get())));
+        }
+    }
+
+    private static void rejectUnknownStart(String group, QueueKey queue, Exchange exchange) {
+        exchange.reject(
+                ResponseCode.SYSTEM_BUSY,
+                "the start offset of group " + group + " in " + queue
+                        + " depends on a broker name that is not responding; try again");
+    }
+
     /// Responds with the minimum offset if the queue was added after the group started, or belongs to its retry
     /// topic, so that no message is skipped. Otherwise responds with "not found", and the client applies its own
     /// start policy.
@@ -143,7 +194,7 @@ public final class OffsetHandler implements Feature {
             exchange.answer(OffsetRequests.response(queues.minOffset(queue)));
             return;
         }
-        starts.findFirstAdded(
+        inferred.findFirstAdded(
                 group,
                 queue.topic(),
                 queue.queueId(),
@@ -151,11 +202,7 @@ public final class OffsetHandler implements Feature {
     }
 
     private void answerStart(String group, QueueKey queue, OptionalInt firstAdded, Exchange exchange) {
-        if (firstAdded.isEmpty())
-            exchange.reject(
-                    ResponseCode.SYSTEM_BUSY,
-                    "the start offset of group " + group + " in " + queue
-                            + " depends on a broker name that is not responding; try again");
+        if (firstAdded.isEmpty()) rejectUnknownStart(group, queue, exchange);
         else if (queue.queueId() >= firstAdded.getAsInt())
             exchange.answer(OffsetRequests.response(queues.minOffset(queue)));
         else notFound(group, queue, exchange);
@@ -193,12 +240,20 @@ public final class OffsetHandler implements Feature {
                     || precedesReset(request, queue, exchange)
                     || isLate(request, queue, exchange)) return;
             boolean isForwarded = exchange.request().fields().get(ProgressForwarder.IF_FURTHER) != null;
+            boolean isFirst = offsets.committed(request.group(), queue).isEmpty();
             var fault = isForwarded
                     ? offsets.commitIfFurther(request.group(), queue, request.queueOffset())
                     : offsets.commit(request.group(), queue, request.queueOffset());
-            fault.ifPresentOrElse(
-                    why -> exchange.reject(ResponseCode.SYSTEM_BUSY, why), () -> exchange.answer(Response.ok()));
+            if (exchange.rejectIfPresent(ResponseCode.SYSTEM_BUSY, fault)) return;
+            if (isFirst && parts.leadership.isHere() && !exchange.request().isOneWay()) confirmFirst(exchange);
+            else exchange.answer(Response.ok());
         }
+    }
+
+    /// Responds once a queue's first offset is committed. Losing a later one only repeats messages, but without the
+    /// first the group may start at another place.
+    private void confirmFirst(Exchange exchange) {
+        offsets.readCommitted(exchange, Response::ok, exchange::answer);
     }
 
     /// Checks whether the committed offset may count messages that the cluster has lost. If so, discards the

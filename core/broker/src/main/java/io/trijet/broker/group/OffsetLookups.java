@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
+import io.trijet.broker.start.PolicyQuestions;
 import io.trijet.environment.CachedReads;
 import io.trijet.protocol.ConsumerRequest;
 import io.trijet.protocol.Fields;
@@ -21,6 +22,7 @@ public final class OffsetLookups implements Feature {
     private final StoreTimes times;
     private final ConsumerOffsets offsets;
     private final StaleOffsets stale;
+    private final PolicyQuestions questions;
 
     public OffsetLookups(
             OffsetRequests requests,
@@ -28,7 +30,9 @@ public final class OffsetLookups implements Feature {
             ConsumeQueues queues,
             StoreTimes times,
             ConsumerOffsets offsets,
-            StaleOffsets stale) {
+            StaleOffsets stale,
+            PolicyQuestions questions) {
+        this.questions = questions;
         this.requests = requests;
         this.leadership = leadership;
         this.queues = queues;
@@ -42,15 +46,18 @@ public final class OffsetLookups implements Feature {
         handlers.on(ConsumerRequest.MaxOffset.class, (request, exchange) -> {
             if (requests.exists(request.topic(), request.queueId(), exchange) && requests.knowsEnds(exchange)) {
                 var queue = new QueueKey(request.topic(), request.queueId());
+                var start = questions.wantsEnd(exchange.connection().remote(), queue);
                 whenCertain(exchange, () -> {
-                    stale.reportedMaximum(exchange.connection().remote(), queue, queues.maxOffset(queue));
-                    exchange.answer(OffsetRequests.response(queues.maxOffset(queue)));
+                    long end = start.orElseGet(() -> queues.maxOffset(queue));
+                    stale.reportedMaximum(exchange.connection().remote(), queue, end);
+                    exchange.answer(OffsetRequests.response(end));
                 });
             }
         });
         handlers.on(ConsumerRequest.MinOffset.class, (request, exchange) -> {
             if (requests.exists(request.topic(), request.queueId(), exchange)) {
                 var queue = new QueueKey(request.topic(), request.queueId());
+                questions.wantsOldest(exchange.connection().remote(), queue);
                 stale.reportedMinimum(exchange.connection().remote(), queue);
                 exchange.answer(OffsetRequests.response(queues.minOffset(queue)));
             }
@@ -74,6 +81,7 @@ public final class OffsetLookups implements Feature {
         if (!requests.exists(request.topic(), request.queueId(), exchange)
                 || (!isLeaderless && !requests.knowsEnds(exchange))) return;
         var queue = new QueueKey(request.topic(), request.queueId());
+        if (!request.upper()) questions.wantsTime(exchange.connection().remote(), queue, request.timestamp());
         if (isLeaderless) search(request, queue, exchange);
         else whenCertain(exchange, () -> search(request, queue, exchange));
     }

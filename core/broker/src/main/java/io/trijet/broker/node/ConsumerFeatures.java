@@ -10,7 +10,6 @@ import io.trijet.broker.group.ConsumerOffsets;
 import io.trijet.broker.group.ExpirySweep;
 import io.trijet.broker.group.GroupCreator;
 import io.trijet.broker.group.GroupProgress;
-import io.trijet.broker.group.GroupStarts;
 import io.trijet.broker.group.HeartbeatHandler;
 import io.trijet.broker.group.OffsetHandler;
 import io.trijet.broker.group.OffsetLookups;
@@ -72,7 +71,8 @@ final class ConsumerFeatures {
         features.add(groupProgress(services, groups, offsets));
         features.add(accountQueries(services, offsets, resets));
         features.add(expirySweep(services, drops));
-        var starts = groupStarts(services);
+        var starts = StartFeatures.of(services, groups);
+        features.addAll(starts.features());
         var stale = new StaleOffsets(
                 context,
                 services.state().forks(),
@@ -243,21 +243,11 @@ final class ConsumerFeatures {
         return new ExpirySweep(services.context(), parts, drops);
     }
 
-    private static GroupStarts groupStarts(ShardServices services) {
-        var context = services.context();
-        return new GroupStarts(
-                context,
-                services.state().machine(),
-                new ClusterTopics(context.config(), services.state().catalog()),
-                services.node().requests().router(),
-                services.node().cluster().level());
-    }
-
     private static List<Feature> offsetHandlers(
             ShardServices services,
             ConsumerOffsets offsets,
             SubscriptionGroups groups,
-            GroupStarts starts,
+            StartFeatures starts,
             StaleOffsets stale,
             OffsetResets resets) {
         var state = services.state();
@@ -268,13 +258,16 @@ final class ConsumerFeatures {
                 services.writing().messages(),
                 services.node().clients().memberships(),
                 stale,
-                resets);
+                resets,
+                starts.stored(),
+                starts.questions());
         var context = services.context();
         var times = services.storage().times();
         var requests = new OffsetRequests(context, services.replication(), services.leadership(), state.topics());
         return List.of(
-                new OffsetHandler(requests, parts, offsets, groups, starts),
-                new OffsetLookups(requests, services.leadership(), parts.queues(), times, offsets, stale),
+                new OffsetHandler(requests, parts, offsets, groups, starts.inferred()),
+                new OffsetLookups(
+                        requests, services.leadership(), parts.queues(), times, offsets, stale, starts.questions()),
                 new ResetHandler(
                         context,
                         requests,
@@ -316,7 +309,7 @@ final class ConsumerFeatures {
         return new SendBackHandler(services.context(), sources, groups, sends);
     }
 
-    private static PopParts popParts(ShardServices services, GroupStarts starts) {
+    private static PopParts popParts(ShardServices services, StartFeatures starts) {
         var storage = services.storage();
         var writing = services.writing();
         var node = services.node();
@@ -337,6 +330,7 @@ final class ConsumerFeatures {
                 node.requests().router(),
                 node.gauges(),
                 node.clients().memberships(),
-                starts);
+                starts.stored(),
+                starts.inferred());
     }
 }

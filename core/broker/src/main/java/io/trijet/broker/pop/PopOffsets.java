@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.pop;
 
-import io.trijet.broker.group.GroupStarts;
+import io.trijet.broker.group.InferredStarts;
+import io.trijet.broker.start.GroupStarts;
+import io.trijet.broker.start.ShardStart;
 import io.trijet.protocol.Request;
+import io.trijet.protocol.StartRequest.Policy;
+import io.trijet.protocol.StartRequest.Wish;
 import io.trijet.protocol.name.Names;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.state.StateChange;
@@ -23,12 +27,14 @@ final class PopOffsets {
     private final StateMachine machine;
     private final ConsumeQueues queues;
     private final GroupStarts starts;
+    private final InferredStarts inferred;
 
     PopOffsets(PopParts parts) {
         this.parts = parts;
         machine = parts.machine();
         queues = parts.queues();
         starts = parts.starts();
+        inferred = parts.inferred();
     }
 
     /// Returns the offset of the group's next new message, or empty if the group has not started in the queue.
@@ -58,7 +64,7 @@ final class PopOffsets {
 
     /// Returns true if the group already consumes the topic, but a limit forbids offsets in the pop's other queues.
     boolean lacksRoomForAdded(Request.Pop pop) {
-        return starts.hasOffsets(pop.group(), pop.topic())
+        return inferred.hasOffsets(pop.group(), pop.topic())
                 && machine.fault(pop.group(), unstarted(pop)).isPresent();
     }
 
@@ -76,23 +82,45 @@ final class PopOffsets {
         return machine.propose(skipped, AppendListener.NOBODY);
     }
 
-    /// Chooses start offsets for the pop's queues in which the group has no offset yet. The result is empty if
+    /// Finds the start offsets for the pop's queues in which the group has no offset yet. The result is empty if
     /// another shard had to be consulted and did not respond.
     ///
     /// A group normally starts at the oldest message. It starts at the end only if the pop requests that, the queue
     /// is older than the group, and retention has already deleted some of its messages.
     void findStarts(Request.Pop pop, Consumer<Optional<List<GroupOffset>>> whenKnown) {
-        starts.record(pop.group(), pop.topic());
+        if (!starts.isEnabled()) {
+            inferStarts(pop, whenKnown);
+            return;
+        }
+        var wish = new Wish(pop.group(), pop.topic(), pop.fromEnd() ? Policy.END : Policy.OLDEST);
+        boolean isOptional = !pop.fromEnd() || unstarted(pop).stream().noneMatch(starts::hasHistory);
+        starts.find(wish, isOptional, start -> {
+            boolean isKnown = start.isPresent() || isOptional;
+            whenKnown.accept(isKnown ? Optional.of(startOffsets(pop, start)) : Optional.empty());
+        });
+    }
+
+    private List<GroupOffset> startOffsets(Request.Pop pop, Optional<ShardStart> start) {
+        return unstarted(pop).stream()
+                .map(queue -> new GroupOffset(
+                        pop.group(),
+                        queue,
+                        start.map(known -> starts.offsetIn(queue, known)).orElseGet(() -> queues.minOffset(queue))))
+                .toList();
+    }
+
+    private void inferStarts(Request.Pop pop, Consumer<Optional<List<GroupOffset>>> whenKnown) {
+        inferred.record(pop.group(), pop.topic());
         var lowest =
                 unstarted(pop).stream().filter(queue -> maySkip(pop, queue)).findFirst();
         // If starts are not recorded: a pop starts in all queues at once, so a queue without an offset is
         // newer.
-        boolean areAllAdded = !starts.isEnabled() && starts.hasOffsets(pop.group(), pop.topic());
+        boolean areAllAdded = !inferred.isEnabled() && inferred.hasOffsets(pop.group(), pop.topic());
         if (lowest.isEmpty() || areAllAdded) {
             whenKnown.accept(Optional.of(startOffsets(pop, 0)));
             return;
         }
-        starts.findFirstAdded(
+        inferred.findFirstAdded(
                 pop.group(),
                 pop.topic(),
                 lowest.get().queueId(),

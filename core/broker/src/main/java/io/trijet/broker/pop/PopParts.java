@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.pop;
 
-import io.trijet.broker.group.GroupStarts;
+import io.trijet.broker.group.InferredStarts;
+import io.trijet.broker.start.GroupStarts;
 import io.trijet.dispatch.access.AccessControl;
 import io.trijet.dispatch.client.SharedMemberships;
 import io.trijet.dispatch.route.RequestRouter;
@@ -37,4 +38,5 @@ public record PopParts(
         RequestRouter router,
         SummedGauges gauges,
         SharedMemberships memberships,
-        GroupStarts starts) {}
+        GroupStarts starts,
+        InferredStarts inferred) {}

@@ -86,7 +86,7 @@ final class OffsetsTest {
         var strict = ask(
                 RequestCode.QUERY_CONSUMER_OFFSET,
                 "consumerGroup",
-                "g",
+                "never-started",
                 "topic",
                 "T",
                 "queueId",

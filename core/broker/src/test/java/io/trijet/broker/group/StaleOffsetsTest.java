@@ -53,12 +53,12 @@ final class StaleOffsetsTest {
 
     private static ConsumerWorld with(ConsumerWorld world) {
         world.createTopic("T", 1);
-        world.heartbeat(world.leader(), world.connect(), "c", "g", "T", "*");
+        world.registerPullConsumer(world.connect(), "c", "g", "T");
         return world;
     }
 
     private void register() {
-        world.heartbeat(world.leader(), world.connect(), "c", "g", "T", "*");
+        world.registerPullConsumer(world.connect(), "c", "g", "T");
         world.settle();
     }
 

@@ -366,18 +366,19 @@ final class PopTest {
     @Test
     void no_consumer_learns_that_there_is_nothing_before_the_start_of_its_group_is_safe() {
         world.settle();
+        var pop = Fields.builder()
+                .addAllExcept(fields(0).build(), "consumerGroup")
+                .add("consumerGroup", "new")
+                .build();
         var leader = world.leader();
         var followers = IntStream.range(0, 3)
                 .mapToObj(world::node)
                 .filter(node -> node != leader)
                 .toList();
         followers.forEach(follower -> follower.machine().pause());
-        int first =
-                world.post(leader, consumer, RequestCode.POP_MESSAGE, fields(0).build());
-        int second =
-                world.post(leader, consumer, RequestCode.POP_MESSAGE, fields(0).build());
-        int query =
-                world.post(leader, consumer, RequestCode.NOTIFICATION, fields(0).build());
+        int first = world.post(leader, consumer, RequestCode.POP_MESSAGE, pop);
+        int second = world.post(leader, consumer, RequestCode.POP_MESSAGE, pop);
+        int query = world.post(leader, consumer, RequestCode.NOTIFICATION, pop);
         world.world.runFor(50 * MILLI);
         for (int request : List.of(first, second, query))
             assertThat(ConsumerWorld.answer(consumer, request)).isEmpty();

@@ -27,6 +27,7 @@ public final class BrokerState {
 
     private final Catalog catalog;
     private final OffsetTable offsets;
+    private final SizedMap<QueueKey, Long> firstOffsets;
     private final LockTable locks;
     private final Deliveries deliveries;
     private final DropTable drops;
@@ -42,6 +43,7 @@ public final class BrokerState {
     private BrokerState(StateDraft draft) {
         catalog = draft.catalog;
         offsets = draft.offsets;
+        firstOffsets = draft.firstOffsets;
         locks = draft.locks;
         deliveries = draft.deliveries;
         drops = draft.drops;
@@ -54,6 +56,7 @@ public final class BrokerState {
         var draft = new StateDraft();
         draft.catalog = catalog;
         draft.offsets = offsets;
+        draft.firstOffsets = firstOffsets;
         draft.locks = locks;
         draft.deliveries = deliveries;
         draft.drops = drops;
@@ -114,6 +117,11 @@ public final class BrokerState {
     /// Returns the number of group and topic pairs for which a start of consumption is recorded.
     public int startCount() {
         return offsets.starts().size();
+    }
+
+    /// Returns the offset of the queue's first message since its topic was created, if that was logged.
+    public OptionalLong firstOffset(QueueKey queue) {
+        return optional(firstOffsets.get(queue));
     }
 
     /// Returns all offsets of a group, by queue.
@@ -220,7 +228,9 @@ public final class BrokerState {
     /// Returns the heap size of this state, including the memory reserved for the growth of existing entries.
     public long bytes() {
         return catalogBytes()
+                + catalog.starts().bytes()
                 + offsets.bytes()
+                + firstOffsets.bytes()
                 + locks.bytes()
                 + deliveries.byGroup().bytes()
                 + drops.bytes()
@@ -255,6 +265,10 @@ public final class BrokerState {
 
     NestedMap<String, List<Integer>> starts() {
         return offsets.starts();
+    }
+
+    SortedMap<QueueKey, Long> firstOffsets() {
+        return firstOffsets.map();
     }
 
     Deliveries deliveries() {

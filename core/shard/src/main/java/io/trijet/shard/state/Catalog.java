@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/// The topics, subscription groups, users and settings of the cluster, which the first shard's log holds and all
-/// shards share.
+/// The topics, subscription groups, users and settings of the cluster, and where each group starts in its topics. The
+/// first shard's log holds them, and all shards share them.
 ///
 /// It can be viewed for one shard (`of`), or as a whole, which includes everything that any shard has. Immutable and
 /// thread-safe; a changed catalog shares everything unchanged. The versions count the changes; tools read them as data
@@ -19,14 +19,15 @@ public record Catalog(
         ConfigTable<GroupConfig> groupTable,
         AccessTable access,
         SettingsTable settings,
+        StartTable starts,
         String broker) {
     private static final String WHOLE = "";
-    static final Catalog EMPTY =
-            new Catalog(ConfigTable.empty(), ConfigTable.empty(), AccessTable.EMPTY, SettingsTable.EMPTY, WHOLE);
+    static final Catalog EMPTY = new Catalog(
+            ConfigTable.empty(), ConfigTable.empty(), AccessTable.EMPTY, SettingsTable.EMPTY, StartTable.EMPTY, WHOLE);
 
     /// Returns the view of this catalog for one shard.
     public Catalog of(String brokerName) {
-        return new Catalog(topicTable, groupTable, access, settings, brokerName);
+        return new Catalog(topicTable, groupTable, access, settings, starts, brokerName);
     }
 
     /// Returns the cluster-wide view, which combines all shards.
@@ -100,6 +101,14 @@ public record Catalog(
                 && settings.version() == other.settings.version();
     }
 
+    /// Returns whether both catalogs have the same versions and the same starts. Starts have no version, because tools
+    /// do not list them.
+    @SuppressWarnings("ReferenceEquality") // An unchanged table stays the same object.
+    public boolean hasStartsAndVersionsOf(Catalog other) {
+        return starts == other.starts && hasVersionsOf(other);
+    }
+
+    /// Returns the heap size of everything but the starts, which count as the progress of consumers.
     long bytes() {
         return topicTable.bytes() + groupTable.bytes() + access.bytes() + settings.bytes();
     }
@@ -121,11 +130,15 @@ public record Catalog(
     }
 
     Catalog with(AccessTable newAccess) {
-        return new Catalog(topicTable, groupTable, newAccess, settings, broker);
+        return new Catalog(topicTable, groupTable, newAccess, settings, starts, broker);
     }
 
     Catalog with(SettingsTable newSettings) {
-        return new Catalog(topicTable, groupTable, access, newSettings, broker);
+        return new Catalog(topicTable, groupTable, access, newSettings, starts, broker);
+    }
+
+    Catalog with(StartTable newStarts) {
+        return new Catalog(topicTable, groupTable, access, settings, newStarts, broker);
     }
 
     Catalog withVersions(long topicsVersion, long groupsVersion) {
@@ -133,6 +146,6 @@ public record Catalog(
     }
 
     private Catalog with(ConfigTable<TopicConfig> topics, ConfigTable<GroupConfig> groups) {
-        return new Catalog(topics, groups, access, settings, broker);
+        return new Catalog(topics, groups, access, settings, starts, broker);
     }
 }

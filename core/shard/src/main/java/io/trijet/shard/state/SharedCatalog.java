@@ -120,7 +120,7 @@ public final class SharedCatalog implements StoredSettings.Source {
     /// Publishes the committed catalog as of `safePosition`. `isWhole` is true once this node has finished loading
     /// the catalog after startup.
     public void publish(Catalog catalog, long safePosition, boolean isWhole) {
-        boolean hasChanged = isInvalidated || !published.hasVersionsOf(catalog);
+        boolean hasChanged = isInvalidated || !published.hasStartsAndVersionsOf(catalog);
         if (safePosition >= position && hasChanged) {
             isInvalidated = false;
             position = safePosition;

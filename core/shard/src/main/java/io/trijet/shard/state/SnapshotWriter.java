@@ -123,6 +123,12 @@ public final class SnapshotWriter {
         each(
                 state.starts().elements(),
                 start -> change(new StateChange.GroupStarted(start.name(), start.key(), start.value())));
+        each(
+                catalog.starts().elements(),
+                start -> change(new StateChange.StartStored(start.name(), start.key(), start.value())));
+        each(
+                state.firstOffsets().entrySet().iterator(),
+                first -> change(new StateChange.QueueBegan(first.getKey(), first.getValue())));
         add(state.dropTable());
         if (includesSettings(state)) add(catalog.settings());
         each(state.archived().values().iterator(), file -> change(new StateChange.FileArchived(file)));
@@ -186,6 +192,8 @@ public final class SnapshotWriter {
                 + access.acls().size()
                 + access.roles().size()
                 + state.startCount()
+                + state.catalog().starts().size()
+                + state.firstOffsets().size()
                 + (state.catalog().topicCount() == 0 ? 0 : 1)
                 + (state.catalog().groupCount() == 0 ? 0 : 1)
                 + (state.offsets().size() == 0 ? 0 : 1)

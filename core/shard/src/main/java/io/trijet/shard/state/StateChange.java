@@ -61,13 +61,21 @@ public sealed interface StateChange {
     record ResetTaken(String group, QueueKey queue) implements StateChange {}
 
     /// Records that the group starts consuming the topic on this shard. `queueCounts` holds the topic's number of
-    /// read queues by shard number, so that queues added later can be recognized. Requires
-    /// `FeatureLevel.OWNERSHIP`.
+    /// read queues by shard number, so that queues added later can be recognized. Written from
+    /// `FeatureLevel.OWNERSHIP` on, until `StartStored` replaces it.
     record GroupStarted(String group, String topic, List<Integer> queueCounts) implements StateChange {
         public GroupStarted {
             queueCounts = List.copyOf(queueCounts);
         }
     }
+
+    /// Sets where the group starts in the topic, on all shards. Only the first shard logs it. Requires
+    /// `FeatureLevel.STARTS`.
+    record StartStored(String group, String topic, GroupStart start) implements StateChange {}
+
+    /// Records the offset of a queue's first message since its topic was created, if that is not 0. Requires
+    /// `FeatureLevel.STARTS`.
+    record QueueBegan(QueueKey queue, long firstOffset) implements StateChange {}
 
     /// Records a pop: the messages handed to consumers, and the offsets at which the next pops start.
     record Popped(List<GroupOffset> next, List<GroupDelivery> deliveries) implements StateChange {

@@ -50,6 +50,8 @@ public final class StateChangeCodec {
     static final int INVISIBLE_UNTIL = 31;
     private static final int ACKNOWLEDGED = 32;
     private static final int GROUP_STARTED = 33;
+    private static final int START_STORED = 34;
+    private static final int QUEUE_BEGAN = 35;
     private static final int SETTINGS_CHANGED = 40;
 
     /// The code for a user whose previous secret is still valid, which `USER_PUT` cannot encode.
@@ -84,6 +86,12 @@ public final class StateChangeCodec {
                 queue(out.int8(RESET_TAKEN).text(group), queue);
             case StateChange.GroupStarted(var group, var topic, var queueCounts) ->
                 list(out.int8(GROUP_STARTED).text(group).text(topic), queueCounts, StateWriter::int32);
+            case StateChange.StartStored(var group, var topic, var start) ->
+                start(out.int8(START_STORED).text(group).text(topic), start);
+            case StateChange.QueueBegan(var queue, long firstOffset) -> {
+                queue(out.int8(QUEUE_BEGAN), queue);
+                out.int64(firstOffset);
+            }
             case StateChange.Popped(var next, var deliveries) -> {
                 list(out.int8(POPPED), next, StateChangeCodec::offset);
                 list(out, deliveries, StateChangeCodec::delivery);
@@ -203,6 +211,8 @@ public final class StateChangeCodec {
             case OFFSETS_RESET -> new StateChange.OffsetsReset(list(in, StateChangeCodec::offset));
             case RESET_TAKEN -> new StateChange.ResetTaken(in.text(), queue(in));
             case GROUP_STARTED -> new StateChange.GroupStarted(in.text(), in.text(), list(in, StateReader::int32));
+            case START_STORED -> new StateChange.StartStored(in.text(), in.text(), start(in));
+            case QUEUE_BEGAN -> new StateChange.QueueBegan(queue(in), in.int64());
             case KEY_VALUE_PUT -> new StateChange.KeyValuePut(in.text(), in.text(), in.text());
             case KEY_VALUE_DELETED -> new StateChange.KeyValueDeleted(in.text(), in.text());
             case QUEUES_LOCKED -> new StateChange.QueuesLocked(in.text(), in.text(), list(in, StateChangeCodec::queue));
@@ -232,6 +242,14 @@ public final class StateChangeCodec {
             case OBJECTS_FORGOTTEN -> new StateChange.ObjectsForgotten(list(in, StateReader::text));
             default -> throw new UnknownStateException("change " + code);
         };
+    }
+
+    private static void start(StateWriter out, GroupStart start) {
+        list(out.bool(start.isDecided()), start.offsets(), (same, offsets) -> list(same, offsets, StateWriter::int64));
+    }
+
+    private static GroupStart start(StateReader in) {
+        return new GroupStart(in.bool(), list(in, same -> list(same, StateReader::int64)));
     }
 
     private static void lock(StateWriter out, QueueLock lock) {

@@ -7,9 +7,11 @@ import io.trijet.storage.index.QueueKey;
 /// the call that creates the next state.
 final class StateDraft {
     private static final NestedMap<String, String> NO_KEY_VALUES = NestedMap.empty(StateSizes.TEXTS);
+    private static final SizedMap<QueueKey, Long> NO_FIRST_OFFSETS = StateSizes.OFFSETS.empty();
 
     Catalog catalog = Catalog.EMPTY;
     OffsetTable offsets = OffsetTable.EMPTY;
+    SizedMap<QueueKey, Long> firstOffsets = NO_FIRST_OFFSETS;
     LockTable locks = LockTable.EMPTY;
     Deliveries deliveries = Deliveries.NONE;
     DropTable drops = DropTable.EMPTY;
@@ -31,6 +33,9 @@ final class StateDraft {
             case StateChange.ResetTaken(var group, var queue) -> offsets = offsets.withoutReset(group, queue);
             case StateChange.GroupStarted(var group, var topic, var queueCounts) ->
                 offsets = offsets.withStart(group, topic, queueCounts);
+            case StateChange.StartStored(var group, var topic, var start) ->
+                catalog = catalog.with(catalog.starts().with(group, topic, start));
+            case StateChange.QueueBegan(var queue, long first) -> firstOffsets = firstOffsets.with(queue, first);
             case StateChange.Popped(var next, var popped) -> {
                 offsets = offsets.withPops(next);
                 deliveries = deliveries.with(popped);
@@ -73,7 +78,8 @@ final class StateDraft {
         var first = new QueueKey(name, Integer.MIN_VALUE);
         // The exclusive upper bound: the smallest string that sorts after the name.
         var end = new QueueKey(name + '\0', Integer.MIN_VALUE);
-        catalog = catalog.withoutTopic(name);
+        catalog = catalog.withoutTopic(name).with(catalog.starts().withoutTopic(name));
+        firstOffsets = firstOffsets.withoutRange(first, end);
         offsets = offsets.withoutRange(first, end);
         locks = locks.withoutRange(first, end);
         deliveries = deliveries.withoutRange(first, end);
@@ -83,6 +89,7 @@ final class StateDraft {
     private void deleteGroup(String group, boolean cleanOffsets) {
         catalog = catalog.withoutGroup(group);
         if (cleanOffsets) {
+            catalog = catalog.with(catalog.starts().withoutGroup(group));
             offsets = offsets.withoutGroup(group);
             drops = drops.withoutWatermarks(group);
         }

@@ -72,6 +72,7 @@ final class StateHistory {
                 || change instanceof StateChange.InvisibleUntil
                 || change instanceof StateChange.OffsetsCommitted
                 || change instanceof StateChange.GroupStarted
+                || change instanceof StateChange.QueueBegan
                 || change instanceof StateChange.QueuesLocked
                 || change instanceof StateChange.QueuesUnlocked
                 || change instanceof StateChange.LockClockSet

@@ -55,6 +55,7 @@ public final class StateSizes {
     static final Sizer<QueueKey, QueueLock> LOCKS = new Sizer<>(QUEUES, lock -> lockOf(lock.owner()));
     static final Sizer<QueueKey, QueueDeliveries> DELIVERIES = new Sizer<>(QUEUES, queue -> 80 + queue.bytes());
     static final Sizer<String, List<Integer>> STARTS = byName(StateSizes::counts);
+    static final Sizer<String, GroupStart> GROUP_STARTS = byName(StateSizes::start);
     static final Sizer<String, String> TEXTS = byName(StateSizes::text);
     static final Sizer<String, User> USERS = byName(StateSizes::user);
     static final Sizer<String, Acl> ACLS = byName(StateSizes::acl);
@@ -157,6 +158,10 @@ public final class StateSizes {
                         + text(entry.resource().name())
                         + list(entry.actions(), _ -> 0)
                         + list(entry.sources(), range -> 56 + text(range.toString())));
+    }
+
+    private static long start(GroupStart start) {
+        return SMALL + list(start.offsets(), offsets -> list(offsets, offset -> offset > Byte.MAX_VALUE ? SMALL : 0));
     }
 
     /// Returns the size of a list of integers. Small `Integer`s cost nothing, because the JVM caches them.

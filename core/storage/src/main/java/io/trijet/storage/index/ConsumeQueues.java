@@ -53,6 +53,7 @@ public final class ConsumeQueues extends RunIndex {
     private TablePages mergedPages = new TablePages();
     private ObjLongConsumer<QueueKey> whenDropped = (_, _) -> {};
 
+    private ObjLongConsumer<QueueKey> whenBegun = (_, _) -> {};
     private long keptFrom;
     private long rewindCount;
     /// The position of the last record for which boundaries were prepared.
@@ -143,6 +144,12 @@ public final class ConsumeQueues extends RunIndex {
         whenDropped = listener;
     }
 
+    /// Sets the listener that receives the offset of each queue's first message since its topic was created, unless
+    /// that is 0. It must not change the index.
+    public void whenBegun(ObjLongConsumer<QueueKey> listener) {
+        whenBegun = listener;
+    }
+
     /// Sets the index of the messages retained in separate files below the log's start.
     public void setOlderMessages(OlderMessages messages) {
         older.from(messages);
@@ -158,6 +165,8 @@ public final class ConsumeQueues extends RunIndex {
     /// Adds one message. `queueOffset` must be the queue's `maxOffset`; an empty queue begins at any offset.
     public void append(QueueKey key, long queueOffset, QueueEntry entry) throws IOException {
         var queue = queues.get(key);
+        if (queueOffset > 0 && (queue == null || (queue.minOffset() == queue.maxOffset() && isWhole(key))))
+            whenBegun.accept(key, queueOffset);
         if (queue == null || queueOffset != queue.maxOffset()) queue = begin(key, queue, queueOffset);
         // An empty queue that begins at another offset discards its hidden entries.
         int before = queue.pendingCount();
@@ -229,8 +238,8 @@ public final class ConsumeQueues extends RunIndex {
         return minOffset(key) == 0 || (created > keptFrom && created >= topicStart(key.topic()));
     }
 
-    /// Returns true if the queue is whole, or begins where a new queue would. The offset at which it began is not
-    /// stored, and a queue below the floor may be an old one that retention has shortened.
+    /// Returns true if the queue is whole, or begins where a new queue would. The index does not store the offset at
+    /// which it began, and a queue below the floor may be an old one that retention has shortened.
     public boolean mayBeWhole(QueueKey key) {
         return isWhole(key) || minOffset(key) == deleted.floor(key);
     }

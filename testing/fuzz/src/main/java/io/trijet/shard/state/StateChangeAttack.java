@@ -53,6 +53,9 @@ public final class StateChangeAttack implements FuzzTarget {
                                 offsets),
                         new StateChange.DropsForgotten(7),
                         new StateChange.GroupStarted("g", "T", List.of(8, 0, 4)),
+                        new StateChange.StartStored(
+                                "g", "T", new GroupStart(true, List.of(List.of(0L, 700L), List.of()))),
+                        new StateChange.QueueBegan(new QueueKey("T", 1), 500),
                         new StateChange.KeyValuePut("ns", "key", "value"),
                         new StateChange.KeyValueDeleted("ns", "key"),
                         new StateChange.QueuesLocked("g", "c", List.of(queue)),

@@ -22,13 +22,14 @@ import java.util.Queue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Distinguishes a queue that was added after a consumer group started from one that the group has merely not reached
-/// yet. A new group may skip the history of a queue, but must not skip anything in a queue that was added later.
+/// Stands in for `GroupStarts` until an upgrade is finished, and answers nodes of earlier versions. Distinguishes a
+/// queue that was added after a consumer group started from one that the group has merely not reached yet. A new group
+/// may skip the history of a queue, but must not skip anything in a queue that was added later.
 ///
 /// Owned by the shard's lane. When a group first asks a shard where to start in a topic, the shard records the topic's
 /// queue count on every shard. The earliest record applies, whichever shard has it. A group that has offsets but no
 /// such record is taken to have started before every queue in which it has no offset.
-public final class GroupStarts {
+public final class InferredStarts {
     /// The extension field that turns `QUERY_CONSUMER_OFFSET` into a query between shards. It holds a shard number.
     /// The response says how many queues the topic had on that shard when the group began consuming it.
     static final String QUEUES_OF_SHARD = "trijetQueuesOfShard";
@@ -41,7 +42,7 @@ public final class GroupStarts {
     private final RequestRouter router;
     private final FeatureLevel level;
 
-    public GroupStarts(
+    public InferredStarts(
             ShardContext context,
             StateMachine machine,
             ClusterTopics topics,

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.start;
+
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.StartRequest.FindStart;
+import io.trijet.protocol.StartRequest.Policy;
+import io.trijet.protocol.StartRequest.Wish;
+import io.trijet.shard.feature.Feature;
+import io.trijet.shard.log.StoreTimes;
+import io.trijet.shard.request.Exchange;
+import io.trijet.shard.request.RequestHandlers;
+import io.trijet.storage.index.QueueKey;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Tells the `StartCoordinator` where a group would start in this shard's queues now. Owned by the shard's lane;
+/// read-only.
+public final class StartFinder implements Feature {
+    /// The heap size of the search in one queue.
+    private static final long SEARCH_BYTES = 100;
+
+    private final StartParts parts;
+    private final GroupStarts starts;
+    private final StoreTimes times;
+
+    public StartFinder(StartParts parts, GroupStarts starts, StoreTimes times) {
+        this.parts = parts;
+        this.starts = starts;
+        this.times = times;
+    }
+
+    @Override
+    public void install(RequestHandlers handlers) {
+        handlers.on(
+                FindStart.class,
+                (request, exchange) -> parts.leadership()
+                        .whenCertain(
+                                () -> exchange.guard(() -> find(request.wish(), exchange)),
+                                () -> exchange.abandon("this node is no longer the leader")));
+    }
+
+    private void find(Wish wish, Exchange exchange) {
+        var queues = starts.queuesOf(wish.topic());
+        if (wish.policy() == Policy.TIME) search(wish, queues, exchange);
+        else respond(wish, queues.stream().map(this::defaultStart).toList(), exchange);
+    }
+
+    private long defaultStart(QueueKey queue) {
+        return starts.hasHistory(queue) ? parts.queues().maxOffset(queue) : 0;
+    }
+
+    private void search(Wish wish, List<QueueKey> queues, Exchange exchange) {
+        var searches = queues.stream()
+                .map(queue -> times.firstFrom(queue, wish.millis()))
+                .toList();
+        exchange.steps()
+                .whenUnreadable(e -> exchange.reject(ResponseCode.SYSTEM_ERROR, "a queue cannot be read: " + e))
+                .retaining(() -> SEARCH_BYTES * searches.size())
+                .readEach(searches, StoreTimes.Search::offset, () -> respond(wish, offsetsOf(searches), exchange));
+    }
+
+    private static List<Long> offsetsOf(List<StoreTimes.Search> searches) throws IOException {
+        var offsets = new ArrayList<Long>();
+        for (var search : searches) offsets.add(search.offset());
+        return offsets;
+    }
+
+    private void respond(Wish wish, List<Long> offsets, Exchange exchange) {
+        exchange.answer(new ShardStart(starts.hasConsumed(wish.group(), wish.topic()), offsets).toResponse());
+    }
+}
