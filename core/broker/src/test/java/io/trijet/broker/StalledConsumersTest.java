@@ -14,7 +14,6 @@ import io.trijet.protocol.Frame;
 import io.trijet.protocol.PullSysFlag;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
-import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.ConsumeFrom;
 import io.trijet.protocol.body.ConsumeType;
 import io.trijet.protocol.body.ConsumerRegistration;
@@ -218,9 +217,9 @@ final class StalledConsumersTest {
     }
 
     @Test
-    void a_consumer_whose_pulls_are_rejected_is_omitted_until_it_sends_a_heartbeat() {
+    void a_consumer_that_pulls_without_a_registration_is_omitted_until_it_sends_a_heartbeat() {
         var client = connect();
-        assertThat(client.await(pull(client)).code()).isEqualTo(ResponseCode.SUBSCRIPTION_NOT_EXIST);
+        pull(client);
 
         assertThat(runStalled(client, 200)).isPositive();
         assertThat(members(client)).doesNotContain("c1");

@@ -25,12 +25,14 @@ public sealed interface PullAdmission {
 
     /// The metadata against which a pull is validated. `topic` and `group` are null if they do not exist.
     /// `membership` is null if the group has no connected member, and `subscription` is null if no member
-    /// subscribes to the topic.
+    /// subscribes to the topic. `mayLackHeartbeat` is true for a client that pulls before its heartbeat, and
+    /// filters by tag itself.
     record Known(
             @Nullable TopicConfig topic,
             @Nullable GroupConfig group,
             @Nullable ConsumerRegistration membership,
-            @Nullable Subscription subscription) {}
+            @Nullable Subscription subscription,
+            boolean mayLackHeartbeat) {}
 
     static PullAdmission decide(Request.Pull pull, Known known) {
         var rejected = rejection(pull.group(), known.group, pull.topic(), known.topic, OptionalInt.of(pull.queueId()));
@@ -78,7 +80,19 @@ public sealed interface PullAdmission {
         };
     }
 
+    /// Returns true if the pull's tags are unknown, and its client would otherwise wait for its next heartbeat. A group
+    /// that forbids broadcasting is exempt, because only a heartbeat shows whether the client broadcasts.
+    private static boolean isServedUnfiltered(Request.Pull pull, Known known) {
+        return known.mayLackHeartbeat
+                && (known.subscription == null || known.subscription.version() < pull.subscriptionVersion())
+                && pull.expressionType().equals(Subscription.TAG)
+                && known.group != null
+                && known.group.broadcastEnabled();
+    }
+
     private static PullAdmission ofGroup(Request.Pull pull, Known known) {
+        if (isServedUnfiltered(pull, known))
+            return new Admitted(Subscription.ofTags(pull.topic(), Subscription.ALL, 0), Optional.empty());
         if (known.membership == null || known.subscription == null) {
             return new Rejected(
                     ResponseCode.SUBSCRIPTION_NOT_EXIST,

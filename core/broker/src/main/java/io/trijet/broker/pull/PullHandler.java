@@ -20,6 +20,7 @@ import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryShare;
 import io.trijet.environment.Meter;
 import io.trijet.environment.Tuning;
+import io.trijet.protocol.CloseDetection;
 import io.trijet.protocol.PullSysFlag;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.ResponseCode;
@@ -189,7 +190,7 @@ public final class PullHandler implements Feature {
     }
 
     private void admit(Request.Pull pull, Exchange exchange) {
-        var known = known(pull);
+        var known = known(pull, exchange);
         switch (PullAdmission.decide(pull, known)) {
             case PullAdmission.Rejected(int code, var why) -> {
                 meter.add(BrokerMetric.PULLS_REFUSED, 1);
@@ -213,13 +214,14 @@ public final class PullHandler implements Feature {
         }
     }
 
-    private PullAdmission.Known known(Request.Pull pull) {
+    private PullAdmission.Known known(Request.Pull pull, Exchange exchange) {
         var members = memberships.of(pull);
         return new PullAdmission.Known(
                 topics.find(pull.topic()),
                 groups.find(pull.group()),
                 members == null ? null : members.first(),
-                members == null ? null : members.subscriptions().get(pull.topic()));
+                members == null ? null : members.subscriptions().get(pull.topic()),
+                CloseDetection.of(exchange.request().format()) == CloseDetection.ERRORS_ONLY);
     }
 
     /// Serves a pull that has waited. If its subscription has changed meanwhile, it gets an empty response, because
@@ -233,7 +235,7 @@ public final class PullHandler implements Feature {
         var exchange = pulling.exchange;
         var revoked = access.revoked(pulling.access, exchange.request());
         if (revoked.isPresent()) exchange.answer(revoked.get());
-        else if (pulling.rules.holdFor(pulling.pull, known(pulling.pull))) serve(pulling, first);
+        else if (pulling.rules.holdFor(pulling.pull, known(pulling.pull, exchange))) serve(pulling, first);
         else answers.respondEmpty(pulling);
     }
 

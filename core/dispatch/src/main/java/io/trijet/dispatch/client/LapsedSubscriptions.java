@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Java 4.9 sends no heartbeat on a new connection, so a consumer that has lost all its connections is registered
 /// nowhere for up to 30 s. A clustering consumer can be made to send one by a rebalance; a broadcasting one cannot.
+/// Only an SQL filter depends on this table, because the client applies tags itself.
 public final class LapsedSubscriptions {
     /// A little longer than the clients' interval between heartbeats.
     private static final long KEPT_NANOS = 35_000_000_000L;
