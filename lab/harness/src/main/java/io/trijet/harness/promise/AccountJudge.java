@@ -56,7 +56,7 @@ public record AccountJudge(ClientLedger ledger, RunTimeline timeline) {
     /// without ending the delivery, so that its successor stores another.
     private Range deadLetters(LedgerReader group) {
         var last = group.failures().stream()
-                .filter(call -> call.attempt() >= group.role().lastAttempt())
+                .filter(new LastFailures(timeline, group)::contains)
                 .toList();
         return new Range(
                 last.stream().map(LedgerEntry.Call::id).distinct().count(),

@@ -85,8 +85,9 @@ public record DelayJudge(ClientLedger ledger, RunTimeline timeline) {
 
     /// Adds the wait for the first listener call, and one for each retry until the message is consumed or has used up
     /// its attempts.
-    private static void addWaits(List<MessageWait> waits, LedgerReader reader, LedgerMessage message, long nowMicros) {
+    private void addWaits(List<MessageWait> waits, LedgerReader reader, LedgerMessage message, long nowMicros) {
         var role = reader.role();
+        var last = new LastFailures(timeline, reader);
         var stage = Stage.DELIVERY;
         long from = message.dueMicros().orElseThrow();
         var queue = message.ack().orElseThrow().queue();
@@ -94,7 +95,7 @@ public record DelayJudge(ClientLedger ledger, RunTimeline timeline) {
             // A simple consumer reports the queue that it asked for, but a node may respond with messages of any.
             if (role.kind() != ClientKind.SIMPLE) queue = call.queue();
             waits.add(new MessageWait(stage, role, reader.name(), message.id(), queue, from, call.micros(), true));
-            if (call.succeeded() || (role.deadLetters(message.tag()) && call.attempt() >= role.lastAttempt())) return;
+            if (call.succeeded() || (role.deadLetters(message.tag()) && last.contains(call))) return;
             stage = Stage.RETRY;
             from = call.micros();
         }

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 /// Finds the waits in a client's own code that explain a part of a reader's wait. Pure.
 record Excuses(RunTimeline timeline, LedgerReader reader) {
     /// How long a node may still hand messages to a connection that has just ended or hangs.
-    private static final long IN_FLIGHT_MICROS = 3_000_000;
+    static final long IN_FLIGHT_MICROS = 3_000_000;
     /// A remoting consumer commits its first offsets after this time. Before, no node can tell that it has lost pulls.
     private static final long FIRST_COMMIT_MICROS = 10_000_000;
 

@@ -41,6 +41,24 @@ final class AccountJudgeTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"true, 5, true", "true, 9, false", "false, 5, false"})
+    void a_message_is_a_dead_letter_without_its_last_call_only_if_a_process_crashes_just_then(
+            boolean isCrash, double restartSeconds, boolean isDead) {
+        var day = new LedgerScript(ClientLibrary.GRPC, ClientKind.PUSH);
+        day.send("m-1", 3, MessageTag.POISON, Duration.ZERO);
+        day.fail("m-1", 4, day.group.lastAttempt() - 1);
+        day.restart(isCrash, restartSeconds);
+
+        var judge = new AccountJudge(day.ledger, day.timeline);
+        var group = day.ledger.readers().iterator().next();
+        for (long deadLetters : List.of(0, 1))
+            assertThat(judge.differences(group, new AccountJudge.Described(0, 0, deadLetters, List.of()))
+                            .isEmpty())
+                    .isEqualTo(isDead == (deadLetters == 1));
+        assertThat(day.broken().isEmpty()).isEqualTo(isDead);
+    }
+
+    @ParameterizedTest
     @CsvSource({"5, 2, true", "5, 3, false", "8, 2, false"})
     void a_dead_letter_may_be_stored_twice_only_if_a_node_fails_just_then(
             double faultSeconds, long deadLetters, boolean agrees) {
