@@ -7,11 +7,14 @@ import io.trijet.harness.ledger.LedgerMessage;
 import io.trijet.harness.ledger.LedgerReader;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Compares what `group describe` reports with the ledger, once the group has consumed everything that is due. Pure.
 public record AccountJudge(ClientLedger ledger, RunTimeline timeline) {
     /// The time from a message's last failure until its dead letter is stored and its delivery has ended.
     private static final long DEAD_LETTER_MICROS = 3_000_000;
+    /// How often a client tries one send.
+    private static final int CLIENT_ATTEMPTS = 3;
 
     /// What `group describe` reports. `deadLetters` includes those that retention has deleted, and `dropped` counts all
     /// other drops. `causes` are its reasons why the group is behind.
@@ -49,7 +52,19 @@ public record AccountJudge(ClientLedger ledger, RunTimeline timeline) {
                 .toList();
         return new Range(
                 far.stream().filter(message -> message.ack().isPresent()).count(),
-                far.stream().mapToLong(LedgerMessage::attemptCount).sum());
+                far.stream().mapToLong(this::maxCopies).sum());
+    }
+
+    /// Returns how often a message may be stored. A client repeats a send itself if a fault loses its response.
+    private long maxCopies(LedgerMessage message) {
+        long ackMicros = message.ack().map(LedgerEntry.Ack::micros).orElse(Long.MAX_VALUE);
+        boolean meetsFault = faults().anyMatch(fault -> fault.fromMicros() <= ackMicros
+                && message.begunMicros() <= fault.fromMicros() + fault.nature().limitMicros());
+        return (long) message.attemptCount() * (meetsFault ? CLIENT_ATTEMPTS : 1);
+    }
+
+    private Stream<RunTimeline.Period> faults() {
+        return timeline.periods().stream().filter(period -> period.nature() == RunTimeline.Nature.CLUSTER_FAULT);
     }
 
     /// Counts the messages whose last attempt has failed. A leader that fails just then may store a dead letter
@@ -64,8 +79,6 @@ public record AccountJudge(ClientLedger ledger, RunTimeline timeline) {
     }
 
     private boolean precedesFault(LedgerEntry.Call call) {
-        return timeline.periods().stream()
-                .filter(period -> period.nature() == RunTimeline.Nature.CLUSTER_FAULT)
-                .anyMatch(period -> Math.abs(period.fromMicros() - call.micros()) <= DEAD_LETTER_MICROS);
+        return faults().anyMatch(period -> Math.abs(period.fromMicros() - call.micros()) <= DEAD_LETTER_MICROS);
     }
 }

@@ -59,6 +59,19 @@ final class AccountJudgeTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"19, 2, true", "19, 4, false", "21, 2, false", "5, 2, false"})
+    void a_client_may_store_a_send_again_only_during_a_fault(double faultSeconds, long owed, boolean agrees) {
+        var day = new LedgerScript(ClientLibrary.GRPC, ClientKind.PUSH);
+        day.send("m-1", 20, MessageTag.PLAIN, LedgerMessage.FAR_DELAY);
+        day.period("hang", RunTimeline.Nature.CLUSTER_FAULT, faultSeconds);
+
+        var differences = new AccountJudge(day.ledger, day.timeline)
+                .differences(day.ledger.readers().iterator().next(), new AccountJudge.Described(owed, 0, 0, List.of()));
+
+        assertThat(differences.isEmpty()).isEqualTo(agrees);
+    }
+
+    @ParameterizedTest
     @CsvSource({"5, 2, true", "5, 3, false", "8, 2, false"})
     void a_dead_letter_may_be_stored_twice_only_if_a_node_fails_just_then(
             double faultSeconds, long deadLetters, boolean agrees) {
