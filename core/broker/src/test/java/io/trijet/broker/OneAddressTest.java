@@ -12,7 +12,11 @@ import io.trijet.protocol.PullSysFlag;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.ClusterInfo;
+import io.trijet.protocol.body.ConsumeFrom;
+import io.trijet.protocol.body.ConsumeType;
+import io.trijet.protocol.body.ConsumerRegistration;
 import io.trijet.protocol.body.Heartbeat;
+import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.TopicRoute;
 import io.trijet.protocol.json.Json;
 import io.trijet.protocol.message.MessageId;
@@ -93,6 +97,33 @@ final class OneAddressTest {
 
         cluster.node(0).kill();
         assertThat(addresses(2)).isEqualTo(expected);
+    }
+
+    @Test
+    void a_consumer_that_was_sent_away_leaves_its_group_when_it_unregisters_on_its_new_connection() {
+        var consumer = new ConsumerRegistration(
+                "g",
+                ConsumeType.CONSUME_PASSIVELY,
+                MessageModel.CLUSTERING,
+                ConsumeFrom.CONSUME_FROM_LAST_OFFSET,
+                List.of());
+        var heartbeat = new Heartbeat("c1", List.of(), List.of(consumer), 0, false).encode();
+        var old = client(1, 0);
+        old.ask(RequestCode.HEART_BEAT, Fields.NONE, heartbeat);
+        cluster.pass(Duration.ofSeconds(30));
+        assertThat(old.ask(RequestCode.HEART_BEAT, Fields.NONE, heartbeat).code())
+                .isEqualTo(ResponseCode.GO_AWAY);
+        var current = client(0, 0);
+        current.ask(RequestCode.HEART_BEAT, Fields.NONE, heartbeat);
+        cluster.pass(Duration.ofSeconds(2));
+        var group = Fields.of("consumerGroup", "g");
+        assertThat(current.ask(RequestCode.GET_CONSUMER_CONNECTION_LIST, group).code())
+                .isZero();
+
+        current.ask(RequestCode.UNREGISTER_CLIENT, Fields.of("clientID", "c1", "consumerGroup", "g"));
+
+        assertThat(current.ask(RequestCode.GET_CONSUMER_CONNECTION_LIST, group).code())
+                .isEqualTo(ResponseCode.CONSUMER_NOT_ONLINE);
     }
 
     @Test

@@ -45,6 +45,8 @@ import org.slf4j.LoggerFactory;
 public final class HeartbeatHandler implements Feature {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatHandler.class);
     private static final long SCAN_NANOS = 10_000_000_000L;
+    /// The time in which a client that was sent away registers on its new connection.
+    private static final long MOVE_NANOS = 1_000_000_000L;
 
     /// The client registries: this node's clients, those of all nodes, and the memberships published to this node's
     /// other shards.
@@ -59,6 +61,7 @@ public final class HeartbeatHandler implements Feature {
     private final UnregisteredOwners unregistered;
     private final ShardContext context;
     private final Set<Connection> watched = new HashSet<>();
+    private final Set<Connection> moving = new HashSet<>();
     private final Set<String> changed = new TreeSet<>();
 
     /// The connections that joined one of the `changed` groups in this event loop iteration.
@@ -89,6 +92,18 @@ public final class HeartbeatHandler implements Feature {
         handlers.on(ConsumerRequest.SendHeartbeat.class, this::heartbeat);
         handlers.on(ConsumerRequest.UnregisterClient.class, this::unregister);
         handlers.on(ConsumerRequest.CheckClientConfig.class, HeartbeatHandler::checkConfig);
+    }
+
+    /// Ends the registration of the connection that the client has left. The client would not unregister there, and so
+    /// would keep its queues after it has shut down.
+    @Override
+    public void clientMoved(Connection connection) {
+        if (!moving.add(connection)) return;
+        context.after(MOVE_NANOS, () -> {
+            moving.remove(connection);
+            var client = registry.client(connection);
+            if (client != null && known.locate(client.id()).count() > 1) report(registry.closed(connection));
+        });
     }
 
     @Override
