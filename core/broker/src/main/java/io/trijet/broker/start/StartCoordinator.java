@@ -134,7 +134,7 @@ public final class StartCoordinator implements Feature {
                 || topics.onEach(change.topic()).isEmpty()
                 || parts.machine().fault(change).isPresent()) return false;
         if (!isNew) return true;
-        long items = change.group().length() + change.topic().length();
+        long items = (long) change.group().length() + change.topic().length();
         for (var offsets : change.start().offsets()) items += offsets.size();
         return catalog.starts().size() < context.config().limits().count(Limit.MAX_CONSUMER_OFFSETS)
                 && BYTES_PER_ITEM * items <= parts.machine().admission().freeBytes();
