@@ -14,6 +14,11 @@ import io.trijet.tools.wire.ClusterAdmin;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.apache.rocketmq.client.impl.CommunicationMode;
+import org.apache.rocketmq.common.compression.CompressionType;
+import org.apache.rocketmq.common.message.Message;
+import org.apache.rocketmq.common.sysflag.MessageSysFlag;
+import org.apache.rocketmq.remoting.protocol.header.SendMessageRequestHeader;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,7 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 @Tag("needs:npm")
 final class NodejsClientTest {
-    private static final List<String> FILES = List.of("package.json", "package-lock.json", "messages.cjs");
+    private static final List<String> FILES =
+            List.of("package.json", "package-lock.json", "messages.cjs", "compressed.cjs");
     private static final int QUEUES = 2;
 
     @TempDir
@@ -63,5 +69,43 @@ final class NodejsClientTest {
         admin.createTopic(topic, QUEUES, Permission.READ_WRITE);
         Files.writeString(directory.resolve("greetings.cjs"), ClientsPage.program("js", "SimpleConsumer", topic));
         assertThat(run("node", "greetings.cjs")).contains("received hello");
+    }
+
+    @Test
+    void it_receives_what_a_remoting_producer_compressed_and_a_corrupt_body_fails_alone() throws Exception {
+        admin.createTopic(topic, 1, Permission.READ_WRITE);
+        try (var clients = new Clients(SharedCluster.namesrv())) {
+            var producer = clients.producer();
+            var queue = producer.fetchPublishMessageQueues(topic).getFirst();
+            for (var type : CompressionType.values()) {
+                producer.setCompressType(type);
+                producer.send(new Message(topic, "", type.name(), new byte[50_000]), queue);
+            }
+            // The body is flagged as compressed, but is not.
+            var header = new SendMessageRequestHeader();
+            header.setProducerGroup(producer.getProducerGroup());
+            header.setTopic(topic);
+            header.setDefaultTopic(producer.getCreateTopicKey());
+            header.setDefaultTopicQueueNums(1);
+            header.setQueueId(0);
+            header.setSysFlag(MessageSysFlag.COMPRESSED_FLAG);
+            header.setBornTimestamp(System.currentTimeMillis());
+            header.setFlag(0);
+            header.setProperties("KEYS\1garbage\2");
+            var instance = producer.getDefaultMQProducerImpl().getMqClientFactory();
+            instance.getMQClientAPIImpl()
+                    .sendMessage(
+                            instance.findBrokerAddressInPublish(queue.getBrokerName()),
+                            queue.getBrokerName(),
+                            new Message(topic, new byte[100]),
+                            header,
+                            10_000,
+                            CommunicationMode.SYNC,
+                            null,
+                            producer.getDefaultMQProducerImpl());
+        }
+
+        assertThat(run("node", "compressed.cjs", SharedCluster.grpcEndpoints().split(";", -1)[0], topic, "4"))
+                .contains("ZLIB: 50000", "LZ4: 50000", "ZSTD: 50000", "garbage: corrupted");
     }
 }
