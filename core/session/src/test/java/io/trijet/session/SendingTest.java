@@ -33,6 +33,7 @@ import io.trijet.protocol.message.RecallHandle;
 import io.trijet.protocol.name.Names;
 import io.trijet.protocol.name.QuotaKind;
 import io.trijet.replication.FeatureLevel;
+import io.trijet.replication.Leadership;
 import io.trijet.session.call.Entries;
 import io.trijet.session.call.Statuses;
 import io.trijet.session.call.Times;
@@ -280,19 +281,48 @@ final class SendingTest {
                 .isEqualTo(ResponseCode.TOPIC_NOT_EXIST);
     }
 
-    @Test
-    void a_topic_accepts_messages_on_every_broker_name_as_soon_as_it_has_a_route() {
-        var producer = new TestClient(cluster, 0, "producer");
-        for (int i = 0; i < 3; i++) {
-            var topic = Fields.builder()
-                    .add("topic", "new-" + i)
-                    .add("readQueueNums", 1)
-                    .add("writeQueueNums", 1)
-                    .add("perm", Permission.READ_WRITE);
-            cluster.ask(0, RequestCode.UPDATE_AND_CREATE_TOPIC, topic.build(), Response.NO_BODY);
+    private boolean leadsOwnShard(int node) {
+        return cluster.node(node)
+                        .broker()
+                        .view()
+                        .shards()
+                        .get(node)
+                        .replication()
+                        .leadership()
+                instanceof Leadership.Leading;
+    }
 
-            producer.send("new-" + i, _ -> {});
-        }
+    @Test
+    void a_send_waits_for_a_leader_that_does_not_know_its_new_topic_yet() {
+        for (int second = 0; second < 120 && !IntStream.range(0, 3).allMatch(this::leadsOwnShard); second++)
+            cluster.pass(Duration.ofSeconds(1));
+        assertThat(List.of(0, 1, 2)).allMatch(this::leadsOwnShard);
+        // The leader of the second broker name no longer gets the first one's log directly.
+        cluster.cutLink(0, 1);
+        var topic = Fields.builder()
+                .add("topic", "new")
+                .add("readQueueNums", 1)
+                .add("writeQueueNums", 1)
+                .add("perm", Permission.READ_WRITE);
+        cluster.ask(0, RequestCode.UPDATE_AND_CREATE_TOPIC, topic.build(), Response.NO_BODY);
+        var name = Fields.of("topic", "new");
+        while (cluster.ask(2, RequestCode.GET_ROUTEINFO_BY_TOPIC, name, Response.NO_BODY)
+                        .code()
+                != 0) cluster.pass(Duration.ofMillis(1));
+        assertThat(cluster.node(1)
+                        .broker()
+                        .view()
+                        .shards()
+                        .getFirst()
+                        .state()
+                        .catalog()
+                        .topic("new"))
+                .isNull();
+        var producer = new TestClient(cluster, 2, "producer");
+
+        for (int i = 0; i < 3; i++) producer.send("new", _ -> {});
+
+        assertThat(receiveAll("new")).hasSize(3);
     }
 
     @Test
