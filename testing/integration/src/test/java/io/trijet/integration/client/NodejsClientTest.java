@@ -72,6 +72,7 @@ final class NodejsClientTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation") // Only the client's internals can set a wrong flag.
     void it_receives_what_a_remoting_producer_compressed_and_a_corrupt_body_fails_alone() throws Exception {
         admin.createTopic(topic, 1, Permission.READ_WRITE);
         try (var clients = new Clients(SharedCluster.namesrv())) {
