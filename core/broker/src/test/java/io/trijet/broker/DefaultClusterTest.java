@@ -199,6 +199,7 @@ class DefaultClusterTest {
 
         consumer.hangUp();
         consumer("new");
+        cluster.pass(Duration.ofSeconds(55));
         assertThat(topicsWithLag()).contains("new").doesNotContain("old");
     }
 

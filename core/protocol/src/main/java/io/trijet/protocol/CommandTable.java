@@ -20,6 +20,7 @@ final class CommandTable {
                     EditRequest.COMMANDS,
                     TransactionRequest.COMMANDS,
                     StartRequest.COMMANDS,
+                    RemovalRequest.COMMANDS,
                     List.of(PushToClient.COMMAND),
                     SettingsRequest.COMMANDS)
             .flatMap(List::stream)

@@ -133,6 +133,8 @@ public final class RequestCode {
     public static final int GET_GROUP_ATTEMPTS = 4072;
     /// A Trijet extension, sent by admin tools.
     public static final int GET_ACCOUNTS = 4050;
+    public static final int PREVIEW_TOPIC_REMOVAL = 4058;
+    public static final int REMOVE_TOPIC_FROM_GROUP = 4059;
     /// A Trijet extension, sent by admin tools.
     public static final int AUTH_ROTATE_SECRET = 4041;
     /// A Trijet extension, sent by admin tools.

@@ -73,6 +73,9 @@ public final class FeatureLevel {
     /// The level that adds the stored starts of consumer groups, and the first offsets of queues.
     public static final int STARTS = 6;
 
+    /// The level that adds the topics that groups have left, their removal, and the messages that filters have passed.
+    public static final int OWED_TOPICS = 6;
+
     public static final int NEWEST = LOCK_AGES;
 
     private static final String FILE = "LEVEL";

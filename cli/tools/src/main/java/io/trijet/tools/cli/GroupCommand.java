@@ -23,11 +23,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `trijet group list|describe|create|delete|status|reset|pause|resume`.
+/// `trijet group list|describe|create|delete|status|reset|remove-topic|pause|resume`.
 @Command(
         name = "group",
         header = "List and change consumer groups",
-        subcommands = ResetCommand.class,
+        subcommands = {ResetCommand.class, RemoveTopicCommand.class},
         description = "Lists and changes consumer groups.")
 public final class GroupCommand {
     private static final String GROUP = "GROUP";

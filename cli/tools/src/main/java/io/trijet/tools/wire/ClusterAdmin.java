@@ -6,6 +6,7 @@ import io.trijet.environment.Address;
 import io.trijet.protocol.CatalogPages;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.PullSysFlag;
+import io.trijet.protocol.RemovalRequest;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
@@ -227,6 +228,13 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
             queues.putAll(ask(List.of(leader), RequestCode.GET_CONSUME_STATS, fields, ConsumeStats::fromJson)
                     .queues());
         return queues;
+    }
+
+    /// Sends the request to one leader, and returns the header fields of its response.
+    public Fields removeTopic(Address leader, RemovalRequest request) throws Failure {
+        return requests()
+                .success(List.of(leader), request.code(), request.fields(), Response.NO_BODY)
+                .fields();
     }
 
     /// Returns the client ids of the group's connected consumers.

@@ -3,6 +3,7 @@ package io.trijet.tools.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
@@ -140,6 +141,30 @@ final class GroupCommandTest {
         assertThat(deleted).containsExactly("g");
     }
 
+    @Test
+    void removing_a_topic_says_how_many_messages_go_and_a_dry_run_removes_nothing() throws IOException {
+        assertThat(run("remove-topic", "orders", "t", "--dry-run")).isEqualTo(ExitCode.DONE);
+        assertThat(out.toString()).contains("drops 7 messages");
+        assertThat(deleted).isEmpty();
+
+        assertThat(run("remove-topic", "orders", "t")).isEqualTo(ExitCode.DONE);
+        assertThat(err.toString()).contains("warning: removing t from group orders drops 7 messages");
+        assertThat(deleted).containsExactly("t");
+    }
+
+    @Test
+    void removing_a_topic_that_the_group_lacks_is_an_error_without_if_exists() throws IOException {
+        assertThat(run("remove-topic", "orders", "nosuch")).isEqualTo(ExitCode.NO);
+        assertThat(run("remove-topic", "orders", "nosuch", "--if-exists")).isEqualTo(ExitCode.DONE);
+        assertThat(deleted).isEmpty();
+    }
+
+    private Response removal(Frame request) {
+        var topic = String.valueOf(request.fields().get("topic"));
+        if (request.code() == RequestCode.REMOVE_TOPIC_FROM_GROUP) deleted.add(topic);
+        return Response.ok(Fields.of("found", Boolean.toString(topic.equals("t")), "dropped", "7"));
+    }
+
     private Response accounts(String group) {
         if (!keepsAccounts) return Response.reject(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, "not supported");
         if (group.equals("orders")) return Response.reject(ResponseCode.NO_PERMISSION, "no permission");
@@ -191,6 +216,7 @@ final class GroupCommandTest {
                 deleted.add(String.valueOf(request.fields().get("groupName")));
                 yield Response.ok();
             }
+            case RequestCode.PREVIEW_TOPIC_REMOVAL, RequestCode.REMOVE_TOPIC_FROM_GROUP -> removal(request);
             default -> Response.reject(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, "unexpected");
         };
     }

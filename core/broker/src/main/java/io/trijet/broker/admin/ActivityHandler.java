@@ -15,6 +15,7 @@ import io.trijet.protocol.body.NodeActivity;
 import io.trijet.protocol.body.ShardTotals;
 import io.trijet.protocol.json.Json;
 import io.trijet.shard.ShardContext;
+import io.trijet.shard.account.OwedTopics;
 import io.trijet.shard.append.Appender;
 import io.trijet.shard.feature.Feature;
 import io.trijet.shard.request.Exchange;
@@ -42,7 +43,8 @@ public final class ActivityHandler implements Feature {
             StateMachine machine,
             BrokerTopics topics,
             RetryWaits waits,
-            LockAges locks) {}
+            LockAges locks,
+            OwedTopics owed) {}
 
     /// The data sources that all shards of the node share.
     public record Shared(
@@ -108,7 +110,9 @@ public final class ActivityHandler implements Feature {
         double delivered = 0;
         for (var name : names) {
             var topic = replica.topics.find(name);
-            if (topic == null) continue;
+            if (topic == null
+                    || replica.owed.standing(replica.machine.state(), group, name) == OwedTopics.Standing.LEFT)
+                continue;
             if (queues.size() + topic.readQueues() > MAX_QUEUES)
                 return Response.reject(
                         ResponseCode.SYSTEM_ERROR,
@@ -128,7 +132,7 @@ public final class ActivityHandler implements Feature {
                 .standing()
                 .getOrDefault(group, Map.of())
                 .get(queue);
-        long offset = state.offset(group, queue).orElse(-1);
+        long offset = state.owedFrom(group, queue).orElse(-1);
         long standsMillis = counted != null && counted.queueOffset() == offset ? counted.millis() : 0;
         // A new owner is not to blame for the time before it had the lock.
         standsMillis =

@@ -17,6 +17,7 @@ import io.trijet.replication.Leadership;
 import io.trijet.replication.Replication;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.account.ConsumedTopics;
+import io.trijet.shard.account.OwedTopics;
 import io.trijet.shard.account.ShardAccounts;
 import io.trijet.shard.feature.Feature;
 import io.trijet.shard.leader.ShardLeadership;
@@ -198,17 +199,16 @@ public final class AccountQueries implements Feature {
             return pending.isEmpty() || reservation.growOrReject(pending.size() * rowBytes("", subject.topic));
         }
 
-        /// Adds one group's counts of outstanding messages in one topic. A topic that the group no longer
-        /// subscribes to is omitted, unless the request names it or it has pending retries.
+        /// Adds what one group is owed of one topic. A request that names both also gets the account of a topic that
+        /// the group has left, because a reset needs it.
         private void add(Subject subject) {
             var account = source.of(subject.group, subject.topic);
-            boolean isAbandoned =
-                    ConsumedTopics.isAbandoned(subject.group, subject.topic, subscribedTopics(subject.group));
-            boolean isBroadcasting = parts.memberships.isBroadcasting(subject.group);
-            boolean isOwed = !isBroadcasting && (!isAbandoned || request.topic().isPresent());
-            if (isOwed || account.retrying() > 0) accounts.add(account);
+            var standing = source.standing(subject.group, subject.topic);
+            boolean isNamed = request.group().isPresent() && request.topic().isPresent();
+            if (isNamed && standing != OwedTopics.Standing.BROADCAST) accounts.add(account);
+            else source.owedPart(account).ifPresent(accounts::add);
             var expired = source.uncounted(subject.group, subject.topic);
-            if (!isAbandoned && expired.count() > 0 && !isBroadcasting)
+            if (standing.countsExpiry() && expired.count() > 0)
                 drops.merge(
                         DropTable.Key.of(expired), expired.at(context.clock().wallMillis()), Drop::plus);
         }

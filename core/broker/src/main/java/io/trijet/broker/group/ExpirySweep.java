@@ -9,6 +9,7 @@ import io.trijet.replication.Leadership;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.account.ConsumedTopics;
 import io.trijet.shard.account.DropRecorder;
+import io.trijet.shard.account.OwedTopics;
 import io.trijet.shard.account.UnfinishedDeliveries;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.append.PendingAppends;
@@ -38,7 +39,8 @@ public final class ExpirySweep implements Feature {
     private static final Duration TOTALS_KEPT = Duration.ofDays(30);
 
     /// How long a consumer group without members is assumed to be restarting. If it was broadcasting or had
-    /// unsubscribed from a topic, the sweep does not count its expired messages during this time.
+    /// unsubscribed from a topic, the sweep does not count its expired messages during this time, even if no
+    /// `Departure` was logged.
     private static final long RESTART_NANOS = Duration.ofMinutes(10).toNanos();
 
     private static final int SECONDS_BETWEEN_ROUNDS = 5;
@@ -53,7 +55,8 @@ public final class ExpirySweep implements Feature {
             Supplier<? extends Catalog> catalog,
             ConsumeQueues queues,
             SharedMemberships memberships,
-            Timers timers) {}
+            Timers timers,
+            OwedTopics owed) {}
 
     private final ShardContext context;
     private final Parts parts;
@@ -112,18 +115,18 @@ public final class ExpirySweep implements Feature {
 
     /// Sweeps one topic of the current group. Returns the number of queues and messages handled.
     private int visit(String topic, int maxMessages) {
-        boolean isAbandoned = ConsumedTopics.isAbandoned(
-                group, topic, parts.memberships.subscriptions(group).keySet());
-        if (isAbandoned || parts.memberships.isBroadcasting(group))
+        var standing = parts.owed.standing(parts.machine.state(), group, topic);
+        if (!standing.countsExpiry() && parts.memberships.of(group) != null)
             unusedNanos.put(group, context.clock().nanos());
-        if (isAbandoned || mayBeRestarting() || parts.catalog.get().group(group) == null) return 0;
+        if (mayBeRestarting() || parts.catalog.get().group(group) == null) return 0;
+        if (!standing.countsExpiry() && standing != OwedTopics.Standing.BROADCAST) return 0;
         var queues =
                 new TreeSet<>(QueueKey.ofTopic(parts.queues.ranges(), topic).keySet());
         // An unused queue needs a watermark before its first message, if that will not have offset 0. The index
         // also lacks a recreated topic's queue whose messages have all expired.
         queues.addAll(
                 QueueKey.ofTopic(parts.machine.state().offsetsOf(group), topic).keySet());
-        if (!parts.memberships.isBroadcasting(group)) drops.sweep(group, queues);
+        if (standing.countsExpiry()) drops.sweep(group, queues);
         int ended = 0;
         for (var queue : QueueKey.ofTopic(parts.machine.state().deliveriesOf(group), topic)
                 .keySet()) {

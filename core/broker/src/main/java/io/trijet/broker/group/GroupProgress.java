@@ -15,6 +15,7 @@ import io.trijet.protocol.json.StepwiseEncoder;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.Replication;
 import io.trijet.shard.ShardContext;
+import io.trijet.shard.account.OwedTopics;
 import io.trijet.shard.feature.Feature;
 import io.trijet.shard.log.StoreTimes;
 import io.trijet.shard.request.Exchange;
@@ -47,7 +48,8 @@ public final class GroupProgress implements Feature {
             SubscriptionGroups groups,
             ConsumeQueues queues,
             StoreTimes times,
-            TrafficStatistics statistics) {}
+            TrafficStatistics statistics,
+            OwedTopics owed) {}
 
     private final ShardContext context;
     private final Replication replication;

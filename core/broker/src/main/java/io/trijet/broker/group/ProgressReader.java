@@ -9,6 +9,7 @@ import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.name.Names;
 import io.trijet.shard.ShardContext;
+import io.trijet.shard.account.OwedTopics;
 import io.trijet.shard.log.StoreTimes;
 import io.trijet.shard.request.RequestSteps;
 import io.trijet.shard.state.UnacknowledgedMessages;
@@ -49,16 +50,17 @@ final class ProgressReader {
         times = sources.times();
     }
 
-    /// Returns the topics that the group subscribes to or has consumed.
+    /// Returns the topics that the group subscribes to or has consumed, without those that it has left.
     SortedSet<String> topicsOf(String group) {
         var found = new TreeSet<>(sources.memberships().subscriptions(group).keySet());
         for (var queue : sources.machine().state().offsetsOf(group).keySet()) found.add(queue.topic());
         if (sources.topics().find(Names.retryTopic(group)) != null) found.add(Names.retryTopic(group));
+        found.removeIf(topic -> hasLeft(group, topic));
         return found;
     }
 
-    /// Reads the group's progress in the given topics. A topic that a running group no longer subscribes to is
-    /// omitted, because its backlog will never be consumed.
+    /// Reads the group's progress in the given topics. A topic that the group has left is omitted while the group runs.
+    /// A stopped group's offsets in it can still be read, and reset before it subscribes again.
     void progress(String group, Collection<String> names, RequestSteps steps, Consumer<ConsumeStats> whenRead) {
         var topics = names.stream()
                 .flatMap(name -> Stream.ofNullable(counted(group, name)))
@@ -119,9 +121,14 @@ final class ProgressReader {
     }
 
     private @Nullable TopicConfig counted(String group, String name) {
-        var subscribed = sources.memberships().subscriptions(group).keySet();
-        boolean counts = subscribed.isEmpty() || subscribed.contains(name) || name.equals(Names.retryTopic(group));
-        return counts ? sources.topics().find(name) : null;
+        boolean isOmitted = hasLeft(group, name) && sources.memberships().of(group) != null;
+        return isOmitted ? null : sources.topics().find(name);
+    }
+
+    /// Returns whether the group has left the topic. The offsets of broadcasting and deleted groups are listed, as in
+    /// RocketMQ, so that tools can find them.
+    private boolean hasLeft(String group, String topic) {
+        return sources.owed().standing(sources.machine().state(), group, topic) == OwedTopics.Standing.LEFT;
     }
 
     private Row<ConsumeStats.Progress> progressIn(String group, QueueKey queue) {
@@ -171,9 +178,12 @@ final class ProgressReader {
         return count;
     }
 
-    /// Returns the group's committed offset, or the queue's minimum offset if the group has never consumed it.
+    /// Returns the offset from which the group is owed messages, or the queue's minimum if it has never consumed it.
     private long consumed(String group, QueueKey queue) {
-        return offsets.committed(group, queue).orElseGet(() -> queues.minOffset(queue));
+        var committed = offsets.committed(group, queue);
+        return committed.isEmpty()
+                ? queues.minOffset(queue)
+                : sources.machine().state().owedFrom(group, queue, committed.getAsLong());
     }
 
     /// Reads the group's time lag in each queue of the topic. The timestamp of a missing message is -1.

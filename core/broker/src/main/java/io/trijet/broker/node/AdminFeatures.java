@@ -83,7 +83,8 @@ final class AdminFeatures {
                         services.state().machine(),
                         services.state().topics(),
                         retryWaits(services),
-                        lockAges),
+                        lockAges,
+                        services.owed()),
                 new ActivityHandler.Shared(
                         node.events(),
                         node.backlogs(),

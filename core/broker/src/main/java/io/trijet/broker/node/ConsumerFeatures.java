@@ -7,6 +7,7 @@ import io.trijet.broker.group.ClientPushes;
 import io.trijet.broker.group.ClientQueries;
 import io.trijet.broker.group.ClientRelay;
 import io.trijet.broker.group.ConsumerOffsets;
+import io.trijet.broker.group.Departures;
 import io.trijet.broker.group.ExpirySweep;
 import io.trijet.broker.group.GroupCreator;
 import io.trijet.broker.group.GroupProgress;
@@ -27,6 +28,7 @@ import io.trijet.broker.group.ResetPushes;
 import io.trijet.broker.group.SessionPushes;
 import io.trijet.broker.group.StaleOffsets;
 import io.trijet.broker.group.StalledConsumers;
+import io.trijet.broker.group.UnowedLog;
 import io.trijet.broker.group.UnregisteredOwners;
 import io.trijet.broker.pop.AckHandler;
 import io.trijet.broker.pop.PopHandler;
@@ -35,6 +37,8 @@ import io.trijet.broker.pop.StrayRetries;
 import io.trijet.broker.pull.PullHandler;
 import io.trijet.broker.retry.SendBackHandler;
 import io.trijet.broker.send.SendHandler;
+import io.trijet.broker.topic.AbsenceCheck;
+import io.trijet.broker.topic.TopicRemoval;
 import io.trijet.controller.group.SubscriptionGroups;
 import io.trijet.dispatch.client.ClientRegistry;
 import io.trijet.dispatch.client.ClusterClients;
@@ -47,6 +51,7 @@ import io.trijet.shard.request.BoundedResponses;
 import io.trijet.shard.topic.ClusterTopics;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Creates the features for consumers: members, offsets, pulls, retries.
 final class ConsumerFeatures {
@@ -57,7 +62,12 @@ final class ConsumerFeatures {
         var node = services.node();
         var offsets = consumerOffsets(services);
         var drops = dropRecorder(services);
-        services.state().machine().countDropsWith(drops::withDrops);
+        var departures = departures(services);
+        services.state()
+                .machine()
+                .countDropsWith(
+                        change -> Stream.concat(departures.implied(change).stream(), drops.withDrops(change).stream())
+                                .toList());
         var memberships = node.clients().memberships();
         var resets = new OffsetResets(
                 context,
@@ -71,6 +81,8 @@ final class ConsumerFeatures {
         features.add(groupProgress(services, groups, offsets));
         features.add(accountQueries(services, offsets, resets));
         features.add(expirySweep(services, drops));
+        features.add(departures);
+        features.add(topicRemoval(services, drops));
         var starts = StartFeatures.of(services, groups);
         features.addAll(starts.features());
         var stale = new StaleOffsets(
@@ -103,6 +115,7 @@ final class ConsumerFeatures {
                         resets,
                         registrationBarrier(services),
                         drops,
+                        unowedLog(services),
                         pops::pulled)));
         features.add(sendBackHandler(services, groups, sends));
         features.add(pops);
@@ -202,7 +215,8 @@ final class ConsumerFeatures {
                         groups,
                         services.storage().queues(),
                         services.storage().times(),
-                        services.traffic().statistics()),
+                        services.traffic().statistics(),
+                        services.owed()),
                 offsets);
     }
 
@@ -214,7 +228,8 @@ final class ConsumerFeatures {
                         services.storage().queues(),
                         services.writing().messages(),
                         services.storage().timers(),
-                        services.node().cluster().level()));
+                        services.node().cluster().level(),
+                        services.owed()));
     }
 
     private static AccountQueries accountQueries(ShardServices services, ConsumerOffsets offsets, OffsetResets resets) {
@@ -223,7 +238,7 @@ final class ConsumerFeatures {
                 services.leadership(),
                 services.state().machine(),
                 services.node().clients().memberships(),
-                services.storage()::accounts,
+                services::accounts,
                 services.node().cluster().level(),
                 resets,
                 services.node().cluster().access());
@@ -239,8 +254,45 @@ final class ConsumerFeatures {
                 services.state().catalog(),
                 services.storage().queues(),
                 services.node().clients().memberships(),
-                services.storage().timers());
+                services.storage().timers(),
+                services.owed());
         return new ExpirySweep(services.context(), parts, drops);
+    }
+
+    private static UnowedLog unowedLog(ShardServices services) {
+        return new UnowedLog(
+                services.leadership(),
+                services.writing().pending(),
+                services.storage().housekeeping(),
+                services.state().machine(),
+                services.node().cluster().level());
+    }
+
+    private static Departures departures(ShardServices services) {
+        return new Departures(
+                services.context(),
+                unowedLog(services),
+                services.owed(),
+                services.node().clients().memberships(),
+                services.state().topics());
+    }
+
+    private static TopicRemoval topicRemoval(ShardServices services, DropRecorder drops) {
+        var node = services.node();
+        var level = node.cluster().level();
+        var absence = new AbsenceCheck(
+                services.context(),
+                node.cluster().catalog(),
+                level,
+                node.requests().router());
+        var parts = new TopicRemoval.Parts(
+                services.state().machine(),
+                services.state().changes(),
+                node.clients().memberships(),
+                level,
+                drops,
+                absence);
+        return new TopicRemoval(services.context(), parts);
     }
 
     private static List<Feature> offsetHandlers(

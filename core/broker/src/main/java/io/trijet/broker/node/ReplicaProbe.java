@@ -41,7 +41,7 @@ public final class ReplicaProbe {
                 services.context().name(),
                 services.replication().view(),
                 parts.indexer().position(),
-                services.storage().accounts(services.state().machine().state()),
+                services.accounts(services.state().machine().state()),
                 services.storage().log().damagedRanges(),
                 services.storage().log().scrubPasses(),
                 ViewPublisher.rejections(services),

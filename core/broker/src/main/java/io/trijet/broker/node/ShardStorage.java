@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.node;
 
+import io.trijet.shard.account.OwedTopics;
 import io.trijet.shard.account.ShardAccounts;
 import io.trijet.shard.index.MessageArrivals;
 import io.trijet.shard.log.Housekeeping;
@@ -33,7 +34,8 @@ record ShardStorage(
         KeptExchange kept) {
     /// Returns the consumer groups' counts of outstanding and dropped messages, computed from `state` and the
     /// current indexes.
-    ShardAccounts accounts(BrokerState state) {
-        return new ShardAccounts(state, queues.ranges(), timers.tally().snapshot(), transactions.undecidedByTopic());
+    ShardAccounts accounts(BrokerState state, OwedTopics owed) {
+        return new ShardAccounts(
+                state, queues.ranges(), timers.tally().snapshot(), transactions.undecidedByTopic(), owed);
     }
 }

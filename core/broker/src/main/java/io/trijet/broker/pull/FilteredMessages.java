@@ -9,6 +9,7 @@ import io.trijet.environment.Tuning;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.storage.Log;
 import io.trijet.storage.index.QueueEntry;
+import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordReader;
 import java.util.List;
@@ -39,11 +40,11 @@ final class FilteredMessages {
 
     /// Runs one step of the scan, starting at `scan.nextOffset()`. The step ends at a cold message; if none has
     /// matched before it, the result is what must be loaded. Throws if the consume queue is cold.
-    Optional<ColdBatch> scanStep(PendingPull pulling, SqlFilter filter, long visible, PullScan scan)
+    Optional<ColdBatch> scanStep(QueueKey queue, SqlFilter filter, long visible, PullScan scan)
             throws ColdReadException {
         // The first step with a match ends the pull, so a pull for more than the default needs a longer one.
         int count = stepMessages + Math.max(0, scan.maxMessages() - PullSizes.DEFAULT_MESSAGES);
-        var entries = queues.entries(pulling.queue, scan.nextOffset(), visible, count);
+        var entries = queues.entries(queue, scan.nextOffset(), visible, count);
         long left = stepBytes;
         for (int from = 0; from < entries.size() && left > 0 && !scan.isFull(); ) {
             int to = from + 1;

@@ -59,6 +59,7 @@ final class PullAnswers {
     private final FilteredMessages filtered;
     private final ReplicaAdvice advice;
     private final StaleOffsets stale;
+    private final FilterProgress progress;
     private final PullSizes sizes;
     private final int maxScanned;
     private final TrafficCounters traffic;
@@ -74,7 +75,9 @@ final class PullAnswers {
             TrafficCounters traffic,
             ReplicaAdvice advice,
             PullableQueues queues,
-            StaleOffsets stale) {
+            StaleOffsets stale,
+            FilterProgress progress) {
+        this.progress = progress;
         lookCeiling = context.tuned(LOOK_CEILING);
         this.stale = stale;
         this.queues = queues;
@@ -161,6 +164,7 @@ final class PullAnswers {
         long bytes = 0;
         for (var view : views) bytes += view.bytes().byteSize();
         workBytes += bytes;
+        progress.delivered(pulling, scan.firstMatch());
         traffic.out(pulling.pull.group(), pulling.queue, scan.chosen().size(), bytes, begunNanos);
         meter.add(BrokerMetric.MESSAGES_OUT, scan.chosen().size());
         meter.add(BrokerMetric.MESSAGE_BYTES_OUT, bytes);
@@ -215,7 +219,7 @@ final class PullAnswers {
         long visible = queues.range(pulling.queue).visible();
         var filter = pulling.rules.filter();
         try {
-            if (filter.isPresent()) return filtered.scanStep(pulling, filter.get(), visible, scan);
+            if (filter.isPresent()) return filtered.scanStep(pulling.queue, filter.get(), visible, scan);
             scanTags(pulling, visible, scan);
             return Optional.empty();
         } catch (ColdReadException cold) {

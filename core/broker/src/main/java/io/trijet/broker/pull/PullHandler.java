@@ -6,6 +6,7 @@ import io.trijet.broker.group.OffsetResets;
 import io.trijet.broker.group.OffsetResets.PullCheck;
 import io.trijet.broker.group.RegistrationBarrier;
 import io.trijet.broker.group.StaleOffsets;
+import io.trijet.broker.group.UnowedLog;
 import io.trijet.broker.pull.PullAnswers.Found;
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.cluster.config.Limit;
@@ -86,6 +87,7 @@ public final class PullHandler implements Feature {
             OffsetResets resets,
             RegistrationBarrier peers,
             DropRecorder drops,
+            UnowedLog unowed,
             BiConsumer<String, QueueKey> whenAllPulled) {}
 
     private final long maxHoldNanos;
@@ -101,6 +103,7 @@ public final class PullHandler implements Feature {
     private final DropRecorder drops;
     private final BrokerTopics topics;
     private final PullableQueues queues;
+    private final FilterProgress progress;
     private final PullAnswers answers;
     private final QueueReaders readers;
     private final Clock clock;
@@ -135,13 +138,15 @@ public final class PullHandler implements Feature {
         replication = messages.replication;
         readers = messages.traffic.readers();
         queues = new PullableQueues(messages.log, messages.queues, messages.writer, replication, this::wake);
+        progress = new FilterProgress(context, messages.log, queues, consumers.unowed, drops);
         answers = new PullAnswers(
                 context,
                 messages.log,
                 messages.traffic,
                 new ReplicaAdvice(context, replication),
                 queues,
-                consumers.stale);
+                consumers.stale,
+                progress);
         validation = new PullValidation(consumers.stale, offsets, queues);
         polls = new LongPolls(context, answers, gauges, this::serveWoken);
         loading = new LoadingPulls(context, messages.log, answers);
@@ -159,8 +164,14 @@ public final class PullHandler implements Feature {
 
     @Override
     public void leadership(Leadership leadership) {
+        progress.forget();
         answers.leadership(leadership);
         polls.wakeAll();
+    }
+
+    @Override
+    public void everySecond() {
+        progress.everySecond();
     }
 
     @Override
@@ -209,6 +220,7 @@ public final class PullHandler implements Feature {
                         pulling.queue,
                         new QueueReaders.Reader(exchange.connection().remote(), clock.nanos()));
                 commit(pulling);
+                progress.scanned(pulling);
                 serve(pulling, true);
             }
         }
@@ -351,6 +363,7 @@ public final class PullHandler implements Feature {
         switch (answers.tryMessages(pulling)) {
             case Found.Answered() -> {}
             case Found.NoneMatched() -> {
+                progress.scanned(pulling);
                 boolean more = pulling.scanFrom < queues.range(pulling.queue).visible();
                 if (more && pulling.mayContinue(maxScanned) && searching.hasRoom(0)) serveInNextStep(pulling, first);
                 else if (first || more) answers.respondEmpty(pulling);

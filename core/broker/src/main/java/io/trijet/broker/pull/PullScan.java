@@ -110,6 +110,11 @@ final class PullScan {
         return chosen;
     }
 
+    /// Returns the queue offset of the first chosen message, or `nextOffset` if none is chosen.
+    long firstMatch() {
+        return chosen.isEmpty() ? nextOffset : chosenOffsets[0];
+    }
+
     long nextOffset() {
         return nextOffset;
     }

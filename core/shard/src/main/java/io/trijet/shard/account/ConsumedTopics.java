@@ -4,7 +4,9 @@ package io.trijet.shard.account;
 import io.trijet.protocol.body.DropReason;
 import io.trijet.protocol.name.Names;
 import io.trijet.shard.state.BrokerState;
+import io.trijet.storage.index.QueueKey;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -13,7 +15,7 @@ import java.util.TreeSet;
 public final class ConsumedTopics {
     private ConsumedTopics() {}
 
-    static SortedSet<String> groups(BrokerState state) {
+    public static SortedSet<String> groups(BrokerState state) {
         var groups = new TreeSet<>(state.groupsWithOffsets());
         groups.addAll(state.startedGroups());
         return groups;
@@ -32,19 +34,32 @@ public final class ConsumedTopics {
     /// Returns the topics that the group consumes, including its retry and dead-letter topics.
     public static SortedSet<String> of(BrokerState state, String group) {
         var topics = new TreeSet<>(state.startedTopics(group));
-        for (var queue : state.offsetsOf(group).keySet()) topics.add(queue.topic());
-        for (var queue : state.deliveriesOf(group).keySet()) topics.add(queue.topic());
+        addTopics(state.offsetsOf(group), topics);
+        addTopics(state.deliveriesOf(group), topics);
         topics.add(Names.retryTopic(group));
         topics.add(Names.deadLetterTopic(group));
         return topics;
     }
 
-    /// Returns whether the group has abandoned the topic: it is running, but its `subscriptions` omit the topic.
-    public static boolean isAbandoned(String group, String topic, Set<String> subscriptions) {
-        return !subscriptions.isEmpty() && !subscriptions.contains(topic) && !isOwn(group, topic);
+    /// Adds the topics of the queues, with one lookup for each topic.
+    private static void addTopics(SortedMap<QueueKey, ?> queues, Set<String> topics) {
+        for (var rest = queues.keySet().iterator(); rest.hasNext(); ) {
+            var topic = rest.next().topic();
+            topics.add(topic);
+            rest = queues.tailMap(new QueueKey(topic + '\0', Integer.MIN_VALUE))
+                    .keySet()
+                    .iterator();
+        }
     }
 
-    static boolean isOwn(String group, String topic) {
+    /// Returns whether the group has asked this shard for an offset in the topic, or has one.
+    public static boolean hasStarted(BrokerState state, String group, String topic) {
+        return !QueueKey.ofTopic(state.offsetsOf(group), topic).isEmpty()
+                || state.queueCountsAtStart(group, topic).isPresent();
+    }
+
+    /// Returns whether the topic holds the group's retries or dead letters.
+    public static boolean isOwn(String group, String topic) {
         return Names.groupOf(topic).filter(group::equals).isPresent();
     }
 

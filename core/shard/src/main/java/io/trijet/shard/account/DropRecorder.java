@@ -43,7 +43,12 @@ public final class DropRecorder {
 
     /// The shard components needed to determine which messages a change drops.
     public record Sources(
-            StateMachine machine, ConsumeQueues queues, MessageWriter writer, Timers timers, FeatureLevel level) {}
+            StateMachine machine,
+            ConsumeQueues queues,
+            MessageWriter writer,
+            Timers timers,
+            FeatureLevel level,
+            OwedTopics owed) {}
 
     private final ShardContext context;
     private final Sources sources;
@@ -74,6 +79,14 @@ public final class DropRecorder {
             propose(tally -> tally.missed(requested));
     }
 
+    /// Returns the number of stored messages that removing the topic from the group would drop now.
+    public long countOfRemoval(String group, String topic) {
+        return tally(tally -> tally.topicRemoved(group, topic)).drops().stream()
+                .filter(drop -> drop.reason() == DropReason.DELETION)
+                .mapToLong(Drop::count)
+                .sum();
+    }
+
     /// Runs the given function to count dropped messages, and appends the result to the log. Appends nothing if
     /// there is no memory to remember how far each queue was counted. The messages are then counted later, at the
     /// latest when the group's offset moves.
@@ -94,7 +107,7 @@ public final class DropRecorder {
                 ? dropped
                 : new StateChange.Dropped(Optional.of(proposed), List.of(), List.of());
         var cause = given.cause();
-        var tally = new DropTally(machine.state(), sources.queues, sources.writer);
+        var tally = new DropTally(machine.state(), sources.queues, sources.writer, sources.owed);
         given.drops().forEach(tally::add);
         if (cause.isPresent()) count(cause.get(), tally);
         if (!isEnabled() || (tally.isEmpty() && given.watermarks().isEmpty()))
@@ -111,6 +124,7 @@ public final class DropRecorder {
         else if (change instanceof StateChange.OffsetsReset(var targets)) targets.forEach(tally::reset);
         else if (change instanceof StateChange.GroupDeleted(var group, boolean cleanOffsets))
             tally.groupDeleted(group, cleanOffsets);
+        else if (change instanceof StateChange.TopicRemoved(var group, var topic)) tally.topicRemoved(group, topic);
         else if (change instanceof StateChange.TopicsDeleted(var topics)) {
             for (var topic : topics) {
                 tally.topicDeleted(topic);
@@ -131,11 +145,12 @@ public final class DropRecorder {
         var groups = ConsumedTopics.groupsOf(machine.state(), topic);
         if (groups.isEmpty()) groups.add(Names.groupOf(topic).orElse(Drop.ANY));
         return groups.stream()
+                .filter(group -> sources.owed.hasLag(machine.state(), group, topic))
                 .map(group -> new Drop(group, topic, DropReason.DELETION, count, amount.isPresent() && isIndexed, 0));
     }
 
     private DropTally tally(Consumer<DropTally> count) {
-        var tally = new DropTally(machine.state(), sources.queues, sources.writer);
+        var tally = new DropTally(machine.state(), sources.queues, sources.writer, sources.owed);
         count.accept(tally);
         return tally;
     }

@@ -25,10 +25,12 @@ final class DropTally {
     private final BrokerState state;
     private final ConsumeQueues queues;
     private final MessageWriter writer;
+    private final OwedTopics owed;
     private final SortedMap<DropTable.Key, Drop> drops = new TreeMap<>();
     private final List<GroupOffset> watermarks = new ArrayList<>();
 
-    DropTally(BrokerState state, ConsumeQueues queues, MessageWriter writer) {
+    DropTally(BrokerState state, ConsumeQueues queues, MessageWriter writer, OwedTopics owed) {
+        this.owed = owed;
         this.state = state;
         this.queues = queues;
         this.writer = writer;
@@ -57,6 +59,7 @@ final class DropTally {
         if (queues.minOffset(to.queue()) == 0) return;
         var account = account(to.group(), to.queue());
         expired(to.group(), to.queue(), account, to.queueOffset());
+        if (state.offset(to.group(), to.queue()).orElse(-1) == to.queueOffset()) return;
         long settled = Math.min(account.settledEnd(), account.range().minOffset());
         if (settled > Math.max(to.queueOffset(), account.watermark().orElse(0))) mark(to.group(), to.queue(), settled);
     }
@@ -76,6 +79,7 @@ final class DropTally {
     void topicDeleted(String topic) {
         var backlog = new TopicBacklog(topic, queues, writer);
         for (var group : ConsumedTopics.groupsOf(state, topic)) {
+            if (!owed.hasLag(state, group, topic)) continue;
             offsetsDeleted(group, topic, backlog);
             deliveriesDeleted(group, QueueKey.ofTopic(state.deliveriesOf(group), topic));
         }
@@ -91,9 +95,17 @@ final class DropTally {
                 offsetsDeleted(group, topic, new TopicBacklog(topic, queues, writer));
     }
 
+    /// Counts the messages dropped by removing a topic from a group, also if the group has left it.
+    void topicRemoved(String group, String topic) {
+        deliveriesDeleted(group, QueueKey.ofTopic(state.deliveriesOf(group), topic));
+        if (ConsumedTopics.hasStarted(state, group, topic))
+            offsetsDeleted(group, topic, new TopicBacklog(topic, queues, writer));
+    }
+
     private void offsetsDeleted(String group, String topic, TopicBacklog backlog) {
         var unread = backlog.of(state, group);
-        add(Drop.of(group, topic, ConsumedTopics.reasonOfExpiry(group, topic), unread.expired()));
+        if (owed.standing(state, group, topic).countsExpiry())
+            add(Drop.of(group, topic, ConsumedTopics.reasonOfExpiry(group, topic), unread.expired()));
         add(Drop.of(group, topic, DropReason.DELETION, unread.stored()));
     }
 

@@ -7,10 +7,10 @@ import io.trijet.storage.index.QueueRange;
 import java.util.OptionalLong;
 
 /// A consumer group's progress in one queue that holds the messages of `range`. Pure. Popped messages lie below the
-/// offset, and are counted from their deliveries.
+/// offset, and are counted from their deliveries. So do those that the group's filter has passed.
 public record QueueAccount(OptionalLong offset, OptionalLong watermark, QueueRange range) {
     public static QueueAccount of(BrokerState state, String group, QueueKey queue, QueueRange range) {
-        return new QueueAccount(state.offset(group, queue), state.dropTable().watermark(group, queue), range);
+        return new QueueAccount(state.owedFrom(group, queue), state.dropTable().watermark(group, queue), range);
     }
 
     /// Returns the number of messages from the group's offset on, including those that retention has deleted. For a

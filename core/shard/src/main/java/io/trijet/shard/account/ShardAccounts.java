@@ -14,6 +14,7 @@ import io.trijet.storage.index.QueueRange;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -28,10 +29,11 @@ public record ShardAccounts(
         BrokerState state,
         SortedMap<QueueKey, QueueRange> ranges,
         TimerTally.Snapshot timers,
-        Map<String, Long> undecided) {
-    /// Creates the per-group message counts for a replica that has no delayed messages or transactions.
+        Map<String, Long> undecided,
+        OwedTopics owed) {
+    /// Creates the per-group message counts for a replica that has no delayed messages, transactions or clients.
     public ShardAccounts(BrokerState state, SortedMap<QueueKey, QueueRange> ranges) {
-        this(state, ranges, new TimerTally.Snapshot(PersistentMap.empty(), true), Map.of());
+        this(state, ranges, new TimerTally.Snapshot(PersistentMap.empty(), true), Map.of(), OwedTopics.ALL_STOPPED);
     }
 
     /// Returns false while some delayed messages or transactions have not been counted yet.
@@ -50,7 +52,22 @@ public record ShardAccounts(
         var storedCounts = new HashMap<String, Long>();
         return group -> topicsOf(group).stream()
                 .map(topic -> of(group, topic, storedCounts.computeIfAbsent(topic, this::storedCount)))
+                .flatMap(account -> owedPart(account).stream())
                 .toList();
+    }
+
+    public OwedTopics.Standing standing(String group, String topic) {
+        return owed.standing(state, group, topic);
+    }
+
+    /// Returns what the group is owed of an account, if anything. It still gets the waiting retries of a topic that it
+    /// has left, through its retry topic.
+    public Optional<Account> owedPart(Account all) {
+        var standing = standing(all.group(), all.topic());
+        if (standing.hasLag()) return Optional.of(all);
+        long retrying = waitingRetries(all.group(), all.topic());
+        if (retrying == 0 || standing == OwedTopics.Standing.GROUP_DELETED) return Optional.empty();
+        return Optional.of(new Account(all.group(), all.topic(), 0, 0, retrying, 0, 0, 0, 0));
     }
 
     /// Returns the group's topics. Its retry and dead-letter topics are omitted until they have had a message.
@@ -117,8 +134,8 @@ public record ShardAccounts(
         long count = 0;
         for (var offset : QueueKey.ofTopic(state.offsetsOf(group), topic).entrySet()) {
             var range = ranges.get(offset.getKey());
-            if (range != null)
-                count += Math.clamp(offset.getValue(), range.minOffset(), range.maxOffset()) - range.minOffset();
+            long next = state.owedFrom(group, offset.getKey(), offset.getValue());
+            if (range != null) count += Math.clamp(next, range.minOffset(), range.maxOffset()) - range.minOffset();
         }
         return count;
     }

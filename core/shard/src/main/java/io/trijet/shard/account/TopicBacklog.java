@@ -67,10 +67,10 @@ final class TopicBacklog {
             if (messages != null) stored -= count(messages.range);
             else messages = others.computeIfAbsent(offset.getKey(), this::messagesOf);
             long first = messages.range.minOffset();
-            stored += Math.max(0, messages.range.maxOffset() - Math.max(offset.getValue(), first));
-            if (offset.getValue() < first)
-                expired +=
-                        messages.expiredFrom(Math.max(offset.getValue(), watermarks.getOrDefault(offset.getKey(), 0L)));
+            long next = state.owedFrom(group, offset.getKey(), offset.getValue());
+            stored += Math.max(0, messages.range.maxOffset() - Math.max(next, first));
+            if (next < first)
+                expired += messages.expiredFrom(Math.max(next, watermarks.getOrDefault(offset.getKey(), 0L)));
         }
         for (var watermark : watermarks.entrySet()) {
             var messages = indexed.get(watermark.getKey());

@@ -28,6 +28,7 @@ public final class BrokerState {
     private final Catalog catalog;
     private final OffsetTable offsets;
     private final SizedMap<QueueKey, Long> firstOffsets;
+    private final UnowedTable unowed;
     private final LockTable locks;
     private final Deliveries deliveries;
     private final DropTable drops;
@@ -44,6 +45,7 @@ public final class BrokerState {
         catalog = draft.catalog;
         offsets = draft.offsets;
         firstOffsets = draft.firstOffsets;
+        unowed = draft.unowed;
         locks = draft.locks;
         deliveries = draft.deliveries;
         drops = draft.drops;
@@ -57,6 +59,7 @@ public final class BrokerState {
         draft.catalog = catalog;
         draft.offsets = offsets;
         draft.firstOffsets = firstOffsets;
+        draft.unowed = unowed;
         draft.locks = locks;
         draft.deliveries = deliveries;
         draft.drops = drops;
@@ -82,6 +85,28 @@ public final class BrokerState {
     /// being batched; `StateMachine.offset` includes them.
     public OptionalLong offset(String group, QueueKey queue) {
         return optional(offsets.committed().get(group, queue));
+    }
+
+    /// Returns the offset from which the group is owed the queue's messages, or empty if it has no offset. This is
+    /// for counting only: a consumer continues at `offset`.
+    public OptionalLong owedFrom(String group, QueueKey queue) {
+        var offset = offset(group, queue);
+        return offset.isEmpty() ? offset : OptionalLong.of(owedFrom(group, queue, offset.getAsLong()));
+    }
+
+    /// Returns the end of the messages that the group's filter has passed from `offset` on, or else `offset`.
+    public long owedFrom(String group, QueueKey queue, long offset) {
+        var range = filteredRange(group, queue);
+        return range != null && range.offset() == offset ? range.end() : offset;
+    }
+
+    public @Nullable FilteredRange filteredRange(String group, QueueKey queue) {
+        return unowed.filtered().get(group, queue);
+    }
+
+    /// Returns the topics that the group has left.
+    public SortedMap<String, Departure> departuresOf(String group) {
+        return unowed.departures().of(group);
     }
 
     /// Returns the target offset of a reset that no consumer of the group has confirmed yet, if any.
@@ -231,6 +256,7 @@ public final class BrokerState {
                 + catalog.starts().bytes()
                 + offsets.bytes()
                 + firstOffsets.bytes()
+                + unowed.bytes()
                 + locks.bytes()
                 + deliveries.byGroup().bytes()
                 + drops.bytes()
@@ -269,6 +295,10 @@ public final class BrokerState {
 
     SortedMap<QueueKey, Long> firstOffsets() {
         return firstOffsets.map();
+    }
+
+    UnowedTable unowed() {
+        return unowed;
     }
 
     Deliveries deliveries() {

@@ -41,6 +41,8 @@ public record ChangeEvents(NodeEvents events) {
                         who);
             case StateChange.GroupDeleted deleted ->
                 events.add(Kind.GROUP, "group " + deleted.group() + " deleted", who);
+            case StateChange.TopicRemoved(var group, var topic) ->
+                events.add(Kind.GROUP, "topic " + topic + " removed from group " + group, who);
             case StateChange.OffsetsReset(var offsets)
             when !offsets.isEmpty() ->
                 events.add(

@@ -63,6 +63,11 @@ record Deliveries(NestedMap<QueueKey, QueueDeliveries> byGroup, long messages, i
         return without(gone, byGroup.withoutRange(first, end));
     }
 
+    /// Like `withoutRange`, for one group.
+    Deliveries withoutRange(String group, QueueKey first, QueueKey end) {
+        return without(of(group).subMap(first, end).values(), byGroup.withoutRange(group, first, end));
+    }
+
     private Deliveries without(Collection<QueueDeliveries> gone, NestedMap<QueueKey, QueueDeliveries> left) {
         return new Deliveries(
                 left,

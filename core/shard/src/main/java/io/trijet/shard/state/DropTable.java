@@ -89,6 +89,10 @@ public final class DropTable {
         return new DropTable(totals, watermarks.without(group));
     }
 
+    DropTable withoutWatermarks(String group, QueueKey first, QueueKey end) {
+        return new DropTable(totals, watermarks.withoutRange(group, first, end));
+    }
+
     DropTable withoutWatermarks(QueueKey first, QueueKey end) {
         return new DropTable(totals, watermarks.withoutRange(first, end));
     }

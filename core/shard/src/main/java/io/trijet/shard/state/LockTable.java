@@ -100,6 +100,10 @@ public final class LockTable {
         return with(locks.withoutRange(first, end));
     }
 
+    LockTable withoutRange(String group, QueueKey first, QueueKey end) {
+        return with(locks.withoutRange(group, first, end));
+    }
+
     private LockTable with(NestedMap<QueueKey, QueueLock> changed) {
         return new LockTable(changed, clockMillis, countedFromMillis);
     }

@@ -77,6 +77,11 @@ record NestedMap<K extends Comparable<? super K>, V>(
         return changed;
     }
 
+    /// Returns a copy without the keys in `[first, end)` under one name.
+    NestedMap<K, V> withoutRange(String name, K first, K end) {
+        return with(name, sized(name).withoutRange(first, end));
+    }
+
     /// Iterates over all values, ordered by name and key.
     Iterator<Element<K, V>> elements() {
         return new Iterator<>() {

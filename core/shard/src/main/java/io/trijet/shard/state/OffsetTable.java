@@ -61,6 +61,14 @@ record OffsetTable(
                 starts.withoutRange(first.topic(), end.topic()));
     }
 
+    /// Like `withoutRange`, for one group.
+    OffsetTable withoutRange(String group, QueueKey first, QueueKey end) {
+        return new OffsetTable(
+                committed.withoutRange(group, first, end),
+                resets.withoutRange(group, first, end),
+                starts.without(group, first.topic()));
+    }
+
     /// Applies the offsets in order, batching consecutive entries of the same group. A repeated offset copies nothing,
     /// so the states in `StateHistory` keep sharing the offsets of idle consumers.
     private static NestedMap<QueueKey, Long> put(NestedMap<QueueKey, Long> all, List<GroupOffset> list) {

@@ -129,6 +129,12 @@ public final class SnapshotWriter {
         each(
                 state.firstOffsets().entrySet().iterator(),
                 first -> change(new StateChange.QueueBegan(first.getKey(), first.getValue())));
+        each(
+                state.unowed().departures().elements(),
+                left -> change(new StateChange.TopicLeft(left.name(), left.key(), left.value())));
+        each(
+                state.unowed().filtered().elements(),
+                range -> change(new StateChange.FilterPassed(range.name(), range.key(), range.value())));
         add(state.dropTable());
         if (includesSettings(state)) add(catalog.settings());
         each(state.archived().values().iterator(), file -> change(new StateChange.FileArchived(file)));
@@ -202,6 +208,8 @@ public final class SnapshotWriter {
                 + state.keyValueCount()
                 + (includesClock(state.locks()) ? 1 : 0)
                 + state.lockCount()
+                + state.unowed().departures().size()
+                + state.unowed().filtered().size()
                 + state.drops().size()
                 + state.dropTable().watermarks().size()
                 + state.archived().size()

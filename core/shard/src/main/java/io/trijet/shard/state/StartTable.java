@@ -48,6 +48,10 @@ public final class StartTable {
         return new StartTable(starts.with(group, topic, start));
     }
 
+    StartTable without(String group, String topic) {
+        return shrunkTo(starts.without(group, topic));
+    }
+
     StartTable withoutGroup(String group) {
         return shrunkTo(starts.without(group));
     }

@@ -77,6 +77,19 @@ public sealed interface StateChange {
     /// `FeatureLevel.STARTS`.
     record QueueBegan(QueueKey queue, long firstOffset) implements StateChange {}
 
+    /// Records that the group is no longer owed the topic. Its offsets remain. Requires `FeatureLevel.OWED_TOPICS`.
+    record TopicLeft(String group, String topic, Departure departure) implements StateChange {}
+
+    /// Reverts `TopicLeft`. Requires `FeatureLevel.OWED_TOPICS`.
+    record TopicResumed(String group, String topic) implements StateChange {}
+
+    /// Deletes all that the group has in the topic: its start, offsets, resets, locks and unacknowledged messages.
+    /// Requires `FeatureLevel.OWED_TOPICS`.
+    record TopicRemoved(String group, String topic) implements StateChange {}
+
+    /// Replaces the range that the group's filter has passed in the queue. Requires `FeatureLevel.OWED_TOPICS`.
+    record FilterPassed(String group, QueueKey queue, FilteredRange range) implements StateChange {}
+
     /// Records a pop: the messages handed to consumers, and the offsets at which the next pops start.
     record Popped(List<GroupOffset> next, List<GroupDelivery> deliveries) implements StateChange {
         public Popped {

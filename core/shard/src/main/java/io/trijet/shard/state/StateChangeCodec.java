@@ -52,6 +52,10 @@ public final class StateChangeCodec {
     private static final int GROUP_STARTED = 33;
     private static final int START_STORED = 34;
     private static final int QUEUE_BEGAN = 35;
+    private static final int TOPIC_LEFT = 36;
+    private static final int TOPIC_RESUMED = 37;
+    private static final int TOPIC_REMOVED = 38;
+    private static final int FILTER_PASSED = 39;
     private static final int SETTINGS_CHANGED = 40;
 
     /// The code for a user whose previous secret is still valid, which `USER_PUT` cannot encode.
@@ -91,6 +95,16 @@ public final class StateChangeCodec {
             case StateChange.QueueBegan(var queue, long firstOffset) -> {
                 queue(out.int8(QUEUE_BEGAN), queue);
                 out.int64(firstOffset);
+            }
+            case StateChange.TopicLeft(var group, var topic, var departure) ->
+                out.int8(TOPIC_LEFT).text(group).text(topic).bool(departure == Departure.GROUP_DELETED);
+            case StateChange.TopicResumed(var group, var topic) ->
+                out.int8(TOPIC_RESUMED).text(group).text(topic);
+            case StateChange.TopicRemoved(var group, var topic) ->
+                out.int8(TOPIC_REMOVED).text(group).text(topic);
+            case StateChange.FilterPassed(var group, var queue, var range) -> {
+                queue(out.int8(FILTER_PASSED).text(group), queue);
+                out.int64(range.offset()).int64(range.end());
             }
             case StateChange.Popped(var next, var deliveries) -> {
                 list(out.int8(POPPED), next, StateChangeCodec::offset);
@@ -213,6 +227,13 @@ public final class StateChangeCodec {
             case GROUP_STARTED -> new StateChange.GroupStarted(in.text(), in.text(), list(in, StateReader::int32));
             case START_STORED -> new StateChange.StartStored(in.text(), in.text(), start(in));
             case QUEUE_BEGAN -> new StateChange.QueueBegan(queue(in), in.int64());
+            case TOPIC_LEFT ->
+                new StateChange.TopicLeft(
+                        in.text(), in.text(), in.bool() ? Departure.GROUP_DELETED : Departure.UNSUBSCRIBED);
+            case TOPIC_RESUMED -> new StateChange.TopicResumed(in.text(), in.text());
+            case TOPIC_REMOVED -> new StateChange.TopicRemoved(in.text(), in.text());
+            case FILTER_PASSED ->
+                new StateChange.FilterPassed(in.text(), queue(in), new FilteredRange(in.int64(), in.int64()));
             case KEY_VALUE_PUT -> new StateChange.KeyValuePut(in.text(), in.text(), in.text());
             case KEY_VALUE_DELETED -> new StateChange.KeyValueDeleted(in.text(), in.text());
             case QUEUES_LOCKED -> new StateChange.QueuesLocked(in.text(), in.text(), list(in, StateChangeCodec::queue));

@@ -12,6 +12,7 @@ final class StateDraft {
     Catalog catalog = Catalog.EMPTY;
     OffsetTable offsets = OffsetTable.EMPTY;
     SizedMap<QueueKey, Long> firstOffsets = NO_FIRST_OFFSETS;
+    UnowedTable unowed = UnowedTable.EMPTY;
     LockTable locks = LockTable.EMPTY;
     Deliveries deliveries = Deliveries.NONE;
     DropTable drops = DropTable.EMPTY;
@@ -36,6 +37,10 @@ final class StateDraft {
             case StateChange.StartStored(var group, var topic, var start) ->
                 catalog = catalog.with(catalog.starts().with(group, topic, start));
             case StateChange.QueueBegan(var queue, long first) -> firstOffsets = firstOffsets.with(queue, first);
+            case StateChange.TopicLeft left -> unowed = unowed.after(left);
+            case StateChange.TopicResumed resumed -> unowed = unowed.after(resumed);
+            case StateChange.TopicRemoved(var group, var topic) -> removeTopic(group, topic);
+            case StateChange.FilterPassed passed -> unowed = unowed.after(passed);
             case StateChange.Popped(var next, var popped) -> {
                 offsets = offsets.withPops(next);
                 deliveries = deliveries.with(popped);
@@ -81,9 +86,21 @@ final class StateDraft {
         catalog = catalog.withoutTopic(name).with(catalog.starts().withoutTopic(name));
         firstOffsets = firstOffsets.withoutRange(first, end);
         offsets = offsets.withoutRange(first, end);
+        unowed = unowed.withoutRange(first, end);
         locks = locks.withoutRange(first, end);
         deliveries = deliveries.withoutRange(first, end);
         drops = drops.withoutWatermarks(first, end);
+    }
+
+    private void removeTopic(String group, String topic) {
+        var first = new QueueKey(topic, Integer.MIN_VALUE);
+        var end = new QueueKey(topic + '\0', Integer.MIN_VALUE);
+        catalog = catalog.with(catalog.starts().without(group, topic));
+        offsets = offsets.withoutRange(group, first, end);
+        unowed = unowed.withoutRange(group, first, end);
+        locks = locks.withoutRange(group, first, end);
+        deliveries = deliveries.withoutRange(group, first, end);
+        drops = drops.withoutWatermarks(group, first, end);
     }
 
     private void deleteGroup(String group, boolean cleanOffsets) {
@@ -91,6 +108,7 @@ final class StateDraft {
         if (cleanOffsets) {
             catalog = catalog.with(catalog.starts().withoutGroup(group));
             offsets = offsets.withoutGroup(group);
+            unowed = unowed.withoutGroup(group);
             drops = drops.withoutWatermarks(group);
         }
         locks = locks.withoutGroup(group);

@@ -73,6 +73,7 @@ final class StateHistory {
                 || change instanceof StateChange.OffsetsCommitted
                 || change instanceof StateChange.GroupStarted
                 || change instanceof StateChange.QueueBegan
+                || change instanceof StateChange.FilterPassed
                 || change instanceof StateChange.QueuesLocked
                 || change instanceof StateChange.QueuesUnlocked
                 || change instanceof StateChange.LockClockSet

@@ -56,6 +56,8 @@ public final class StateSizes {
     static final Sizer<QueueKey, QueueDeliveries> DELIVERIES = new Sizer<>(QUEUES, queue -> 80 + queue.bytes());
     static final Sizer<String, List<Integer>> STARTS = byName(StateSizes::counts);
     static final Sizer<String, GroupStart> GROUP_STARTS = byName(StateSizes::start);
+    static final Sizer<String, Departure> DEPARTURES = byName(_ -> 0);
+    static final Sizer<QueueKey, FilteredRange> FILTERED = new Sizer<>(QUEUES, _ -> 32);
     static final Sizer<String, String> TEXTS = byName(StateSizes::text);
     static final Sizer<String, User> USERS = byName(StateSizes::user);
     static final Sizer<String, Acl> ACLS = byName(StateSizes::acl);
@@ -66,6 +68,11 @@ public final class StateSizes {
     static final Sizer<String, Long> RELEASED = byName(_ -> SMALL);
 
     private StateSizes() {}
+
+    /// Returns an upper bound for the heap size of a group's departure from a topic, or of a `FilteredRange`.
+    public static long unowed(String group, String topic) {
+        return MAP + 2L * ENTRY + 3L * SMALL + text(group) + text(topic);
+    }
 
     static <V> Sizer<String, V> byName(ToLongFunction<V> values) {
         return new Sizer<>(NAMES, values);

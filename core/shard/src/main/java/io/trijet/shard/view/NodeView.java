@@ -115,21 +115,23 @@ public record NodeView(
             return list;
         }
 
-        /// Reports the number of unconsumed messages for each consumer offset.
+        /// Reports the number of unconsumed messages for each consumer offset in a topic that its group is owed.
         public void forEachLag(Consumer<Lag> visitor) {
             for (var group : state().groupsWithOffsets()) forEachLag(group, visitor);
         }
 
-        /// Reports the number of unconsumed messages for each offset of one consumer group.
+        /// Reports the number of unconsumed messages like `forEachLag`, for one consumer group.
         public void forEachLag(String group, Consumer<Lag> visitor) {
             state().offsetsOf(group).forEach((queue, next) -> {
+                if (!accounts.standing(group, queue.topic()).hasLag()) return;
                 var range = ranges().get(queue);
                 long waiting = range == null
                         ? 0
                         : QueueAccount.of(state(), group, queue, range).lag();
                 var popped = new UnacknowledgedMessages(state(), group, queue);
                 long inFlight = popped.messageCount();
-                visitor.accept(new Lag(group, queue, popped.oldestOffset(next), waiting + inFlight, inFlight));
+                long oldest = popped.oldestOffset(state().owedFrom(group, queue, next));
+                visitor.accept(new Lag(group, queue, oldest, waiting + inFlight, inFlight));
             });
         }
     }

@@ -46,7 +46,7 @@ final class DropTallyTest {
         var capacity = new SendCapacity(new PendingAppends(shard.context), _ -> null, shard.node.meter());
         var writer = new MessageWriter(
                 shard.context, shard.appender, capacity, new NextQueueOffsets(queues, Tuning.STANDARD));
-        var tally = new DropTally(state, queues, writer);
+        var tally = new DropTally(state, queues, writer, OwedTopics.ALL_STOPPED);
 
         tally.topicDeleted("orders");
         var after = state.after(new StateChange.TopicsDeleted(List.of("orders")));

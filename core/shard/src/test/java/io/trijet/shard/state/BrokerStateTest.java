@@ -45,6 +45,18 @@ class BrokerStateTest {
         4d\
         """;
 
+    @Test
+    void a_snapshot_keeps_departures_and_filtered_ranges() {
+        var state = new BrokerState()
+                .after(new StateChange.TopicLeft("g", "T", Departure.UNSUBSCRIBED))
+                .after(new StateChange.FilterPassed("g", QUEUE, new FilteredRange(7, 9)));
+        var restored =
+                StateSnapshot.restore(MemorySegment.ofArray(bytesOf(state, 1))).state();
+
+        assertThat(restored.departuresOf("g")).isEqualTo(Map.of("T", Departure.UNSUBSCRIBED));
+        assertThat(restored.owedFrom("g", QUEUE, 7)).isEqualTo(9);
+    }
+
     static Stream<StateChange> every_change() {
         var attributes = new TreeMap<>(Map.of("message.type", "NORMAL", "ümlaut", "日本"));
         return Stream.of(
@@ -53,6 +65,11 @@ class BrokerStateTest {
                 new StateChange.TopicsDeleted(List.of("T", "U")),
                 new StateChange.GroupsPut(List.of(GROUP)),
                 new StateChange.GroupDeleted("g", true),
+                new StateChange.TopicLeft("g", "T", Departure.GROUP_DELETED),
+                new StateChange.TopicLeft("g", "U", Departure.UNSUBSCRIBED),
+                new StateChange.TopicResumed("g", "V"),
+                new StateChange.TopicRemoved("g", "V"),
+                new StateChange.FilterPassed("g", new QueueKey("T", 0), new FilteredRange(7, 9)),
                 new StateChange.OffsetsCommitted(List.of(new GroupOffset("g", QUEUE, Long.MAX_VALUE))),
                 new StateChange.OffsetsReset(List.of(new GroupOffset("g", QUEUE, 0))),
                 new StateChange.ResetTaken("g", QUEUE),

@@ -12,13 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /// Computes the lag of the consumer groups on one replica, and how long each has made no progress on a queue with a
 /// backlog. Used by one thread.
 ///
-/// Topics that a running group no longer subscribes to are excluded. A hung POP consumer's offset advances until its
+/// Only the topics that a group is owed are counted (`OwedTopics`). A hung POP consumer's offset advances until its
 /// cache is full, so its oldest unacknowledged message is watched too.
 ///
 /// If more queues have a backlog than fit in memory, stalled queues remain watched, and the others are watched in
@@ -33,17 +32,15 @@ public final class BacklogCounter {
     public static final int QUEUE_BYTES = 120;
 
     private final Predicate<String> isPaused;
-    private final BiPredicate<String, String> isSubscribed;
     private Map<String, Map<QueueKey, Standstill>> before = Map.of();
     private long beforeNanos;
     /// The number of lagging queues to skip in the next pass. If there are too many to track at once, each pass
     /// tracks the next batch. Stalled queues remain tracked, and are not part of this count.
     private int passedCount;
 
-    /// Creates a counter. `isSubscribed` returns whether a group still subscribes to a topic.
-    public BacklogCounter(Predicate<String> isPaused, BiPredicate<String, String> isSubscribed) {
+    /// Creates a counter. `isPaused` returns whether a group is not expected to make progress.
+    public BacklogCounter(Predicate<String> isPaused) {
         this.isPaused = isPaused;
-        this.isSubscribed = isSubscribed;
     }
 
     /// Returns the shard's current lag and stall times, watching at most `maxQueues` queues.
@@ -77,8 +74,7 @@ public final class BacklogCounter {
         }
 
         void add(NodeView.Lag lag) {
-            if (lag.messages() == 0
-                    || !isSubscribed.test(lag.group(), lag.queue().topic())) return;
+            if (lag.messages() == 0) return;
             sum += lag.messages();
             if (isPaused.test(lag.group())) return;
             var earlier = before.getOrDefault(lag.group(), Map.of()).get(lag.queue());
@@ -112,7 +108,7 @@ public final class BacklogCounter {
         }
 
         private long offset(NodeView.Lag lag) {
-            return shard.state().offset(lag.group(), lag.queue()).orElse(-1);
+            return shard.state().owedFrom(lag.group(), lag.queue()).orElse(-1);
         }
     }
 

@@ -2,6 +2,7 @@
 package io.trijet.entrance.http;
 
 import io.trijet.dispatch.client.SharedMemberships;
+import io.trijet.shard.account.OwedTopics;
 import io.trijet.shard.view.NodeView;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -60,11 +61,12 @@ record GroupBatches(NodeView view, SharedMemberships memberships) {
                 .sum();
     }
 
-    /// Estimates the queues of the topics that the group subscribes to or has consumed.
+    /// Estimates the queues of the topics that the group subscribes to, or has consumed and not left.
     private long queuesPerShard(String group) {
         var topics = new HashSet<>(memberships.subscriptions(group).keySet());
         for (var shard : view.shards())
-            for (var queue : shard.state().offsetsOf(group).keySet()) topics.add(queue.topic());
+            for (var topic : shard.accounts().topicsOf(group))
+                if (shard.accounts().standing(group, topic) != OwedTopics.Standing.LEFT) topics.add(topic);
         var catalog = view.shards().getFirst().state().catalog().whole();
         long queueCount = 0;
         for (var name : topics) {

@@ -13,7 +13,6 @@ import io.trijet.entrance.history.MemberWatch;
 import io.trijet.entrance.history.Sampler;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.ConsoleRequest;
-import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.NodeActivity;
 import io.trijet.protocol.name.Names;
 import io.trijet.shard.statistics.StatisticsPart;
@@ -154,20 +153,12 @@ final class HistoryRecorder implements AutoCloseable {
     }
 
     private static BacklogCounter counter(BrokerNode broker, String shard) {
-        var memberships = broker.parts().clients().memberships();
-        return new BacklogCounter(
-                group -> Optional.ofNullable(broker.catalog().of(shard).group(group))
-                        .filter(config -> !config.consumeEnabled())
-                        .isPresent(),
-                (group, topic) -> {
-                    if (group.equals(Names.TOOLS_GROUP) || broker.catalog().group(group) == null) return false;
-                    var members = memberships.of(group);
-                    if (members == null) return true;
-                    return members.first().model() != MessageModel.BROADCASTING
-                            && (members.subscriptions().isEmpty()
-                                    || members.subscriptions().containsKey(topic)
-                                    || Names.isRetryTopic(topic));
-                });
+        return new BacklogCounter(group -> {
+            var config = broker.catalog().of(shard).group(group);
+            return group.equals(Names.TOOLS_GROUP)
+                    || broker.catalog().group(group) == null
+                    || (config != null && !config.consumeEnabled());
+        });
     }
 
     private void collect(BrokerNode broker, NodeView view, ClusterHistory kept) {

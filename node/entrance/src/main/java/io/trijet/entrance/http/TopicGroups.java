@@ -36,16 +36,18 @@ record TopicGroups(NodeQueries node, ClusterQueries cluster) {
                 if (lag.queue().topic().equals(topic)) lags.merge(lag.group(), lag.messages(), Long::sum);
             });
         var local = Set.copyOf(lags.keySet());
+        var first = view.shards().getFirst().accounts();
         var missing = new TreeSet<String>();
         askRemoteShards(view, topic).forEach((shard, pending) -> {
             var groups = pending.await();
             if (groups.isEmpty()) missing.add(shard);
             groups.orElse(List.of()).stream()
-                    .filter(group -> !local.contains(group) && !broadcasts(group))
+                    .filter(group -> !local.contains(group)
+                            && first.standing(group, topic).hasLag())
                     .gather(Gatherers.windowFixed(MAX_PARALLEL_QUERIES))
                     .forEach(batch -> addLags(shard, topic, batch, lags, missing));
         });
-        // A deleted group may have left its offsets.
+        // A group that was never created has no page.
         lags.keySet()
                 .retainAll(view.subscriptionGroups().stream()
                         .map(GroupConfig::name)

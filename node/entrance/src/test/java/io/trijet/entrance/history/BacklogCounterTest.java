@@ -13,6 +13,7 @@ import io.trijet.replication.ReplicationView;
 import io.trijet.shard.account.ShardAccounts;
 import io.trijet.shard.state.BrokerState;
 import io.trijet.shard.state.Delivery;
+import io.trijet.shard.state.Departure;
 import io.trijet.shard.state.StateChange;
 import io.trijet.shard.view.NodeView;
 import io.trijet.storage.index.QueueKey;
@@ -29,8 +30,7 @@ class BacklogCounterTest {
     private static final QueueKey QUEUE = new QueueKey("T", 0);
     private static final long STUCK = BacklogCounter.STUCK_AFTER.toNanos();
 
-    private final BacklogCounter counter =
-            new BacklogCounter("paused"::equals, (group, _) -> !group.equals("moved-on"));
+    private final BacklogCounter counter = new BacklogCounter("paused"::equals);
 
     /// The queue ends at 100.
     private static NodeView.ShardView shard(Map<String, Long> offsets, StateChange.GroupDelivery... popped) {
@@ -58,7 +58,8 @@ class BacklogCounterTest {
                 .after(new StateChange.OffsetsCommitted(offsets.entrySet().stream()
                         .map(each -> new StateChange.GroupOffset(each.getKey(), QUEUE, each.getValue()))
                         .toList()))
-                .after(new StateChange.Popped(List.of(), List.of(popped)));
+                .after(new StateChange.Popped(List.of(), List.of(popped)))
+                .after(new StateChange.TopicLeft("moved-on", "T", Departure.UNSUBSCRIBED));
         return new NodeView.ShardView(
                 "broker-a",
                 replication,

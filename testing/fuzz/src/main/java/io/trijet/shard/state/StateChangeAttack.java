@@ -56,6 +56,10 @@ public final class StateChangeAttack implements FuzzTarget {
                         new StateChange.StartStored(
                                 "g", "T", new GroupStart(true, List.of(List.of(0L, 700L), List.of()))),
                         new StateChange.QueueBegan(new QueueKey("T", 1), 500),
+                        new StateChange.TopicLeft("g", "T", Departure.UNSUBSCRIBED),
+                        new StateChange.TopicResumed("g", "T"),
+                        new StateChange.TopicRemoved("g", "T"),
+                        new StateChange.FilterPassed("g", queue, new FilteredRange(7, 9)),
                         new StateChange.KeyValuePut("ns", "key", "value"),
                         new StateChange.KeyValueDeleted("ns", "key"),
                         new StateChange.QueuesLocked("g", "c", List.of(queue)),
