@@ -175,6 +175,18 @@ final class StoredStartsTest {
     }
 
     @Test
+    void a_request_for_the_end_does_not_overrule_a_group_that_registers_the_first_offset() {
+        age();
+        var client = subscribe(ConsumeType.CONSUME_PASSIVELY, ConsumeFrom.CONSUME_FROM_FIRST_OFFSET);
+        assertThat(query(client, A, 0).code()).isEqualTo(ResponseCode.QUERY_NOT_FOUND);
+        // A broadcasting consumer of the same client starts, which asks for no group's offset.
+        ask(client, A, RequestCode.GET_MAX_OFFSET, queue("", 0));
+        pass(2);
+
+        assertThat(aging.query(B, 1).code()).isEqualTo(ResponseCode.QUERY_NOT_FOUND);
+    }
+
+    @Test
     void a_time_is_honoured_on_a_young_topic_and_in_every_queue() {
         for (var broker : List.of(A, B)) send(broker, 0);
         pass(2);

@@ -57,6 +57,12 @@ public final class GroupStarts {
         return new Wish(group, topic, wantsTime ? Policy.UNKNOWN_TIME : Policy.UNKNOWN);
     }
 
+    /// Returns true if the group's registration says that it starts at the oldest message.
+    boolean registersOldest(String group) {
+        var members = parts.memberships().of(group);
+        return members != null && members.first().from() == ConsumeFrom.CONSUME_FROM_FIRST_OFFSET;
+    }
+
     /// Passes the group's start to `whenKnown` once it is stored, or empty if a shard that it depends on does not
     /// respond. If `isOptional`, the caller would start at the oldest message anyway, and does not wait through an
     /// outage.

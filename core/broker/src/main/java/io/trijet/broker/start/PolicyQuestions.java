@@ -75,7 +75,9 @@ public final class PolicyQuestions implements Feature {
     }
 
     private void decide(Question question, QueueKey queue, Policy policy, long millis) {
-        question.group.ifPresent(group -> starts.find(
+        // A group that starts at the oldest message asks nothing, so the request was another consumer's.
+        var asker = question.group.filter(group -> !starts.registersOldest(group));
+        asker.ifPresent(group -> starts.find(
                 new Wish(group, queue.topic(), policy, millis),
                 false,
                 start -> start.ifPresent(known -> starts.adopt(group, queue.topic(), known))));
