@@ -67,7 +67,7 @@ final class ConfigurationFiles implements SettingsReader {
 
     /// Returns the settings for a process that is starting on the given node.
     LiveSettings read(NodeId node) {
-        if (plan.faults().contains(Fault.EVERYDAY)) return new LiveSettings(balancedDefaults(), this);
+        if (EverydayScenario.hasItsCluster(plan.faults())) return new LiveSettings(balancedDefaults(), this);
         var drawn = new DrawnSettings(sizes, node, plan.faults());
         // The checks of a forced recovery look for messages in the truncated tails.
         var storage = drawn.storage(storage(), plan.faults().contains(Fault.LOST_MAJORITY));

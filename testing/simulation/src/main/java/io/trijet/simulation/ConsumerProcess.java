@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
-/// One process of an `EverydayGroup`.
-sealed interface ConsumerProcess permits RemotingConsumerProcess, GrpcConsumerProcess {
+/// One process of an `EverydayGroup` or a `NewGroup`.
+sealed interface ConsumerProcess permits RemotingConsumerProcess, PopConsumerProcess, GrpcConsumerProcess {
     void start();
 
     /// Returns true if the process has asked for messages wherever it should.

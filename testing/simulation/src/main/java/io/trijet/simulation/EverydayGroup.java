@@ -71,13 +71,16 @@ final class EverydayGroup {
     private ConsumerProcess remoting(String id, JavaClientVersion version) {
         var client = new JavaRemotingClient(stage.cluster, balancer, id, version);
         client.whenSentAway(node -> whenSentAway.accept(node));
-        return new RemotingConsumerProcess(client, checks, kind == Kind.LITE_PULL_5_5);
+        var settings = ConsumerSettings.defaults(
+                EverydayProducer.TOPIC, EverydayProducer.QUEUES_PER_SHARD, kind == Kind.LITE_PULL_5_5);
+        return new RemotingConsumerProcess(client, checks, settings);
     }
 
     private ConsumerProcess grpc(String id, boolean isPush) {
         var client = new GrpcClient(stage.cluster, new NodeId(id), id, Optional.empty(), List.of(GrpcClient.Sdk.JAVA));
         client.connectThrough(balancer);
-        return new GrpcConsumerProcess(client, checks, isPush, this::losesResponse);
+        var source = new GrpcConsumer.Source(checks.group, EverydayProducer.TOPIC, isPush);
+        return new GrpcConsumerProcess(client, checks, source, this::losesResponse);
     }
 
     /// In an ordered version 5 group, drops the next response with messages, and passes its node to `kill`.

@@ -4,9 +4,7 @@ package io.trijet.simulation;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.simulation.checker.QueueId;
-import java.util.List;
 import java.util.function.BiConsumer;
-import java.util.stream.IntStream;
 
 /// The producing application of an `EverydayScenario`. It sends to each queue about once a second, without waiting for
 /// earlier sends, and retries a message until it is acknowledged. Owned by the simulator's thread.
@@ -28,16 +26,9 @@ final class EverydayProducer {
         this.whenSent = whenSent;
     }
 
-    /// Returns the topic's queues in the order in which clients assign them.
-    static List<QueueId> queues(List<String> shards) {
-        return shards.stream()
-                .flatMap(shard -> IntStream.range(0, QUEUES_PER_SHARD).mapToObj(id -> new QueueId(shard, TOPIC, id)))
-                .toList();
-    }
-
     void start() {
         client.startProducer("producers");
-        queues(client.shards).forEach(this::sendLater);
+        ConsumerSettings.queues(client.shards, TOPIC, QUEUES_PER_SHARD).forEach(this::sendLater);
     }
 
     private void sendLater(QueueId queue) {

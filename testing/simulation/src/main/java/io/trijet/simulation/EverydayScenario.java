@@ -2,15 +2,14 @@
 package io.trijet.simulation;
 
 import io.trijet.environment.NodeId;
-import io.trijet.protocol.message.MessageProperties;
 import io.trijet.simulation.checker.LogGrowth;
 import io.trijet.simulation.checker.QueueId;
-import io.trijet.simulation.checker.SendOutcome;
 import io.trijet.simulation.checker.Violation;
 import io.trijet.storage.Retention;
 import io.trijet.world.LinkQuality;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -29,8 +28,6 @@ final class EverydayScenario {
 
     /// How long a fault can have effects after its repair: until every client has sent its next heartbeat.
     private static final long AFTERMATH_MILLIS = 32_000;
-
-    private static final String OLD_TOPIC = "history";
 
     private final ScenarioCluster stage;
     private final SimulatedCluster cluster;
@@ -58,6 +55,11 @@ final class EverydayScenario {
         producer = new EverydayProducer(
                 new JavaRemotingClient(cluster, balancer, "producer", version), cluster.situations(), this::sent);
         actions = new EverydayActions(stage, balancer, producer, groups);
+    }
+
+    /// Returns true if a run with these faults has the default cluster behind a load balancer.
+    static boolean hasItsCluster(Set<Fault> faults) {
+        return faults.contains(Fault.EVERYDAY) || faults.contains(Fault.NEW_GROUPS);
     }
 
     private void createTopic() {
@@ -91,7 +93,8 @@ final class EverydayScenario {
     }
 
     private void perform(List<EverydayEvent> events) {
-        if (events.contains(EverydayEvent.DISK_REPLACED) || events.contains(EverydayEvent.REPLICAS_MOVED)) ageLogs();
+        if (events.contains(EverydayEvent.DISK_REPLACED) || events.contains(EverydayEvent.REPLICAS_MOVED))
+            new LogFiller(stage).replaceAll();
         startClients();
         events.forEach(this::undergo);
         producer.stop();
@@ -99,31 +102,6 @@ final class EverydayScenario {
         producer.exit();
         for (var group : groups) group.running().forEach(ConsumerProcess::kill);
         stage.finish();
-    }
-
-    /// Fills the logs until retention has cut each replica.
-    private void ageLogs() {
-        stage.create(OLD_TOPIC, "");
-        var caller = new SimulatedClient(cluster, new NodeId(OLD_TOPIC));
-        for (var shard : cluster.shards()) {
-            var request = ClientRequests.send(
-                    new QueueId(shard, OLD_TOPIC, 0), OLD_TOPIC, (int) SEGMENT_BYTES * 7 / 8, MessageProperties.NONE);
-            for (long bytes = 0; bytes <= RETENTION.limits().maxBytes() + SEGMENT_BYTES; bytes += SEGMENT_BYTES) {
-                var leader = stage.leader(shard);
-                SimulatedClient.Reply reply = stage.result(then -> caller.request(leader, request, then));
-                stage.expect("a large message is stored", SendProtocol.outcome(reply), SendOutcome.OK);
-            }
-        }
-        caller.disconnect();
-        stage.await("retention cuts the logs", () -> cluster.members().stream().allMatch(this::hasCutLogs));
-    }
-
-    private boolean hasCutLogs(SimulatedMember member) {
-        return cluster.shards().stream()
-                .allMatch(shard -> member.replicas()
-                        .positions(shard)
-                        .filter(positions -> positions.start() > 0)
-                        .isPresent());
     }
 
     private void startClients() {

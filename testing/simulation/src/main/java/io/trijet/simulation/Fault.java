@@ -129,10 +129,14 @@ enum Fault {
     /// late (`EverydayScenario`).
     EVERYDAY,
 
+    /// Groups with every start policy subscribe to topics that retention has shortened, and are restarted
+    /// (`NewGroupScenario`).
+    NEW_GROUPS,
+
     /// Only with `EVERYDAY`: consumers are replaced by new processes, and shut down cleanly.
     DEPLOY_CONSUMER,
 
-    /// Only with `EVERYDAY`: consumers are killed, and new processes replace them.
+    /// Only with `EVERYDAY` or `NEW_GROUPS`: consumers are killed, and new processes replace them.
     KILL_CONSUMER,
     /// Two clusters with mirrors between them, and applications that switch over and back (`MirrorRun`).
     MIRROR,
@@ -205,6 +209,7 @@ enum Fault {
                     MIRROR,
                     PARTIAL_PARTITION,
                     EVERYDAY,
+                    NEW_GROUPS,
                     DEPLOY_CONSUMER,
                     KILL_CONSUMER -> mode == ReplicationMode.RAFT && keepsPages;
             case POWER_CUT, BLACKOUT, CRASH_IN_CALL, FORCE_ERROR, WRITE_ERROR, DISK_FULL -> keepsPages;

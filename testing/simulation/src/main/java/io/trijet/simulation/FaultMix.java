@@ -36,6 +36,7 @@ final class FaultMix {
             Map.entry(Fault.LOST_MAJORITY, 13),
             Map.entry(Fault.LOW_LIMITS, 25),
             Map.entry(Fault.MIRROR, 15),
+            Map.entry(Fault.NEW_GROUPS, 15),
             Map.entry(Fault.OPERATORS, 50),
             Map.entry(Fault.OTHER_FILES, 33),
             Map.entry(Fault.PARTIAL_PARTITION, 20),
@@ -60,6 +61,7 @@ final class FaultMix {
             Fault.LOST_MAJORITY,
             Fault.LOW_LIMITS,
             Fault.MIRROR,
+            Fault.NEW_GROUPS,
             Fault.OPERATORS,
             Fault.PARTIAL_PARTITION,
             Fault.SLOW_STEPS,
@@ -118,7 +120,8 @@ final class FaultMix {
     private static void removeConflicts(Set<Fault> chosen) {
         if (chosen.contains(Fault.MIRROR)) chosen.retainAll(MirrorRun.FAULTS);
         ScenarioRun.scenario(chosen).map(ScenarioRun::faultsOf).ifPresent(chosen::retainAll);
-        if (!chosen.contains(Fault.EVERYDAY)) chosen.removeAll(Set.of(Fault.DEPLOY_CONSUMER, Fault.KILL_CONSUMER));
+        if (!EverydayScenario.hasItsCluster(chosen))
+            chosen.removeAll(Set.of(Fault.DEPLOY_CONSUMER, Fault.KILL_CONSUMER));
         if (chosen.contains(Fault.UPGRADE)) chosen.removeIf(Fault::needsNewVersion);
         if (chosen.contains(Fault.LOST_MAJORITY)) chosen.removeIf(Fault::needsMajority);
         if (!chosen.contains(Fault.VERSION_5) && !chosen.contains(Fault.DRILLS)) chosen.remove(Fault.USERS);

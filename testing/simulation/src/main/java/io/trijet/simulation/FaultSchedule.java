@@ -109,6 +109,7 @@ final class FaultSchedule extends FaultSource {
                     APPLICATIONS,
                     PARTIAL_PARTITION,
                     EVERYDAY,
+                    NEW_GROUPS,
                     DEPLOY_CONSUMER,
                     KILL_CONSUMER,
                     MIRROR,

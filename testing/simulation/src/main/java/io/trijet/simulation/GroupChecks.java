@@ -4,13 +4,14 @@ package io.trijet.simulation;
 import io.trijet.simulation.checker.MessageDelays;
 import io.trijet.simulation.checker.OrderedConsumption;
 import io.trijet.simulation.checker.QueueId;
+import io.trijet.simulation.checker.StartLedger;
 import io.trijet.simulation.checker.Violation;
 import io.trijet.world.World;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// The checks to which the processes of one `EverydayGroup` report. Owned by the simulator's thread.
+/// The checks to which the processes of one `EverydayGroup` or `NewGroup` report. Owned by the simulator's thread.
 final class GroupChecks {
     private static final long PLANNED_LIMIT_NANOS = 3 * RunPlan.SECOND;
     private static final long FAULT_LIMIT_NANOS = 10 * RunPlan.SECOND;
@@ -22,6 +23,7 @@ final class GroupChecks {
     final String group;
     final boolean isOrdered;
     final MessageDelays delays;
+    final StartLedger start;
     private final World world;
     private final OrderedConsumption order;
     private final Consumer<Violation> violated;
@@ -36,6 +38,7 @@ final class GroupChecks {
         this.isOrdered = isOrdered;
         this.violated = violated;
         delays = new MessageDelays(group, PLANNED_LIMIT_NANOS);
+        start = new StartLedger(group);
         order = new OrderedConsumption(group, violated);
     }
 
@@ -48,6 +51,11 @@ final class GroupChecks {
     /// Called when a version 5 client's receive has ended without a response.
     void receiveBroke(String process) {
         if (!hasFault) report(NO_BROKEN_CALL, process + " got no response");
+    }
+
+    /// Called when an offset query, a pop or a receive for the topic has ended without an error.
+    void answered(String topic) {
+        start.responded(topic, world.nanos());
     }
 
     /// Called when a version 5 client has received a message.
@@ -74,6 +82,7 @@ final class GroupChecks {
     /// Called when the application's listener is given a message.
     void consumed(String process, String id, QueueId queue, long queueOffset) {
         delays.received(id, world.nanos());
+        start.received(id);
         if (isOrdered) order.consumed(process, queue, queueOffset, world.nanos());
     }
 

@@ -7,25 +7,29 @@ import io.trijet.protocol.PullSysFlag;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.ConsumeFrom;
 import io.trijet.protocol.body.LockedQueues;
 import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.body.NameList;
 import io.trijet.protocol.body.QueueLockRequest;
 import io.trijet.protocol.json.Json;
+import io.trijet.protocol.name.Names;
 import io.trijet.simulation.checker.QueueId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /// The requests that a `JavaRemotingClient` makes for its consumer, with their timeouts. A callback receives empty if
-/// its
-/// request fails.
-record GroupRequests(JavaRemotingClient client, String group, boolean isLitePull) {
+/// its request fails.
+record GroupRequests(JavaRemotingClient client, String group, ConsumerSettings settings) {
     private static final long LOCK_TIMEOUT_NANOS = RunPlan.SECOND;
     private static final long OFFSET_TIMEOUT_NANOS = 5 * RunPlan.SECOND;
     private static final long HOLD_MILLIS = 15_000;
     private static final long LITE_HOLD_MILLIS = 20_000;
     private static final long PULL_TIMEOUT_NANOS = 30 * RunPlan.SECOND;
+
+    /// Where a consumer starts in a queue. Unless `isStored`, the client's policy has chosen the offset.
+    record Start(long offset, boolean isStored) {}
 
     /// Asks a random shard for the ids of the group's members.
     void members(Consumer<Optional<List<String>>> then) {
@@ -69,16 +73,32 @@ record GroupRequests(JavaRemotingClient client, String group, boolean isLitePull
                 code, Fields.NONE, new QueueLockRequest(group, client.id, named).encode(), LOCK_TIMEOUT_NANOS);
     }
 
-    /// Finds where to start: at the group's offset or, if it has none, at the end of the queue.
-    void startOffset(QueueId queue, Consumer<Optional<Long>> then) {
-        client.channels.call(queue.broker(), offsetRequest(RequestCode.QUERY_CONSUMER_OFFSET, queue), response -> {
-            if (response.filter(this::meansNoOffset).isEmpty()) then.accept(offset(response));
-            else
-                client.channels.call(
-                        queue.broker(),
-                        offsetRequest(RequestCode.GET_MAX_OFFSET, queue),
-                        end -> then.accept(offset(end)));
-        });
+    /// Finds where to start: at the group's offset or, if it has none, by the consumer's policy. `whenAnswered` runs
+    /// once the broker has said which of them applies.
+    void start(QueueId queue, Runnable whenAnswered, Consumer<Optional<Start>> then) {
+        client.channels.call(
+                queue.broker(), offsetRequest(RequestCode.QUERY_CONSUMER_OFFSET, fields(queue)), response -> {
+                    boolean hasNone = response.filter(this::meansNoOffset).isPresent();
+                    if (hasNone || successful(response).isPresent()) whenAnswered.run();
+                    if (hasNone)
+                        applyPolicy(queue, chosen -> then.accept(chosen.map(offset -> new Start(offset, false))));
+                    else then.accept(offset(response).map(offset -> new Start(offset, true)));
+                });
+    }
+
+    /// Applies `consumeFromWhere` (RocketMQ: `computePullFromWhereWithException`).
+    private void applyPolicy(QueueId queue, Consumer<Optional<Long>> then) {
+        boolean isRetries = queue.topic().equals(Names.retryTopic(group));
+        boolean isByTime = settings.from() == ConsumeFrom.CONSUME_FROM_TIMESTAMP;
+        if (settings.from() == ConsumeFrom.CONSUME_FROM_FIRST_OFFSET || (isRetries && !isByTime)) {
+            then.accept(Optional.of(0L));
+            return;
+        }
+        var request = isByTime && !isRetries
+                ? offsetRequest(
+                        RequestCode.SEARCH_OFFSET_BY_TIMESTAMP, fields(queue).add("timestamp", settings.fromMillis()))
+                : offsetRequest(RequestCode.GET_MAX_OFFSET, fields(queue));
+        client.channels.call(queue.broker(), request, response -> then.accept(offset(response)));
     }
 
     private boolean meansNoOffset(Frame response) {
@@ -87,8 +107,8 @@ record GroupRequests(JavaRemotingClient client, String group, boolean isLitePull
                 : response.code() == ResponseCode.QUERY_NOT_FOUND;
     }
 
-    private SimulatedClient.RequestSpec offsetRequest(int code, QueueId queue) {
-        return new SimulatedClient.RequestSpec(code, fields(queue).build(), Response.NO_BODY, OFFSET_TIMEOUT_NANOS);
+    private static SimulatedClient.RequestSpec offsetRequest(int code, Fields.Builder fields) {
+        return new SimulatedClient.RequestSpec(code, fields.build(), Response.NO_BODY, OFFSET_TIMEOUT_NANOS);
     }
 
     private static Optional<Long> offset(Optional<Frame> response) {
@@ -103,7 +123,7 @@ record GroupRequests(JavaRemotingClient client, String group, boolean isLitePull
     }
 
     void pull(QueueId queue, long offset, long commitOffset, long subscriptionVersion, Consumer<Optional<Frame>> then) {
-        if (isLitePull) pullLite(queue, offset, then);
+        if (settings.isLitePull()) pullLite(queue, offset, then);
         else pullForPush(queue, offset, commitOffset, subscriptionVersion, then);
     }
 

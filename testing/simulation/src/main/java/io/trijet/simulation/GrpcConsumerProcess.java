@@ -53,11 +53,14 @@ final class GrpcConsumerProcess implements ConsumerProcess {
 
     /// Creates the process. `losesResponse` decides, by its node, whether a response with messages fails to arrive.
     GrpcConsumerProcess(
-            GrpcClient client, GroupChecks checks, boolean isPush, Predicate<SimulatedMember> losesResponse) {
+            GrpcClient client,
+            GroupChecks checks,
+            GrpcConsumer.Source source,
+            Predicate<SimulatedMember> losesResponse) {
         this.losesResponse = losesResponse;
         this.client = client;
         this.checks = checks;
-        source = new GrpcConsumer.Source(checks.group, EverydayProducer.TOPIC, isPush);
+        this.source = source;
         world = client.cluster.world();
         shards = client.cluster.shards();
         keepsAttemptIds = client.chance.nextInt(3) > 0;
@@ -92,6 +95,7 @@ final class GrpcConsumerProcess implements ConsumerProcess {
                 receiveAfterFailure(next, attempt, new GrpcClient.Answer(List.of(), false, answer.line()));
             } else if (answer.is(Code.OK) || answer.is(Code.MESSAGE_NOT_FOUND)) {
                 polled.add(shards.get(shard));
+                checks.answered(source.topic());
                 if (!messages.isEmpty()) deliver(messages, attempt);
                 receive(next, messages.isEmpty() && keepsAttemptIds ? attempt : ++attemptCount);
             } else {

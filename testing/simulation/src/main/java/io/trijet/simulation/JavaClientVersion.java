@@ -35,6 +35,11 @@ enum JavaClientVersion {
         return this == V5_5;
     }
 
+    /// Returns true if a push consumer takes a queue anew at once when the broker has rejected its offset.
+    boolean rebalancesAtMovedOffset() {
+        return this == V5_5;
+    }
+
     /// Returns true if the client takes any error of an offset query to mean that its group has no offset.
     boolean takesErrorsForNoOffset() {
         return this == V4_9;

@@ -144,7 +144,8 @@ final class JavaRemotingClient implements RemotingChannels.Listener {
         after(1 + chance.nextLong(millis), () -> repeat(millis, task));
     }
 
-    private void repeat(long millis, Runnable task) {
+    /// Runs the task now, and then periodically.
+    void repeat(long millis, Runnable task) {
         after(millis, () -> repeat(millis, task));
         task.run();
     }

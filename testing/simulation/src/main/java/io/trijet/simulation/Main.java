@@ -150,8 +150,8 @@ public final class Main implements Callable<Integer> {
             err.println("PARTIAL_PARTITION allows at most " + NodeConfig.MAX_INITIAL_MEMBERS + " nodes, was " + nodes);
             return CommandLine.ExitCode.USAGE;
         }
-        if (nodes != null && nodes != 3 && with.contains(Fault.EVERYDAY)) {
-            err.println("EVERYDAY runs the default cluster of 3 nodes, but --nodes was " + nodes);
+        if (nodes != null && nodes != 3 && EverydayScenario.hasItsCluster(with)) {
+            err.println("EVERYDAY and NEW_GROUPS run the default cluster of 3 nodes, but --nodes was " + nodes);
             return CommandLine.ExitCode.USAGE;
         }
         if (threads < 1) {

@@ -8,10 +8,16 @@ import io.trijet.simulation.checker.QueueId;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /// A queue that is assigned to a `RemotingConsumerProcess`: its pulls, its offset and, in an ordered group, its lock
-/// (RocketMQ: `ProcessQueue`). The listener takes no time. Owned by the simulator's thread.
+/// (RocketMQ: `ProcessQueue`). The listener takes no time, or hangs. Owned by the simulator's thread.
+///
+/// Only the offset in the client's offset store is ever committed. A start that the client's policy has chosen is not
+/// in the store. A push consumer updates it when the listener returns, or a pull is empty and nothing is cached; a lite
+/// pull consumer only at an automatic commit after the application has polled a message of the queue.
 final class PulledQueue {
     /// How long the client relies on a lock after it was granted or renewed.
     static final long TRUST_NANOS = 30 * RunPlan.SECOND;
@@ -25,6 +31,9 @@ final class PulledQueue {
     private final GroupChecks checks;
     private final LongSupplier subscriptionVersion;
     private final ArrayDeque<StoredMessage> cached = new ArrayDeque<>();
+    private final Consumer<PulledQueue> whenMoved;
+    private OptionalLong storedOffset;
+    private OptionalLong consumedOffset = OptionalLong.empty();
     private long pullOffset;
     private long lastPullMillis;
     private long trustedUntilNanos;
@@ -32,14 +41,22 @@ final class PulledQueue {
     private boolean isRelocking;
     private boolean isDropped;
 
+    /// Creates the queue. `whenMoved` is called when the broker has rejected a push consumer's offset.
     PulledQueue(
-            GroupRequests requests, GroupChecks checks, QueueId queue, long offset, LongSupplier subscriptionVersion) {
+            GroupRequests requests,
+            GroupChecks checks,
+            QueueId queue,
+            GroupRequests.Start start,
+            LongSupplier subscriptionVersion,
+            Consumer<PulledQueue> whenMoved) {
+        this.whenMoved = whenMoved;
         this.requests = requests;
         this.checks = checks;
         this.queue = queue;
         this.subscriptionVersion = subscriptionVersion;
         client = requests.client();
-        pullOffset = offset;
+        pullOffset = start.offset();
+        storedOffset = start.isStored() ? OptionalLong.of(pullOffset) : OptionalLong.empty();
         lastPullMillis = ClientRequests.wallMillis(client.world);
         if (checks.isOrdered) onLockResult(true);
     }
@@ -48,7 +65,7 @@ final class PulledQueue {
         if (isDropped) return;
         lastPullMillis = ClientRequests.wallMillis(client.world);
         if (checks.isOrdered && !isLocked) client.after(BACKOFF_MILLIS, this::pull);
-        else requests.pull(queue, pullOffset, offset(), subscriptionVersion.getAsLong(), this::pulled);
+        else requests.pull(queue, pullOffset, storedOffset.orElse(0), subscriptionVersion.getAsLong(), this::pulled);
     }
 
     private void pulled(Optional<Frame> response) {
@@ -57,24 +74,44 @@ final class PulledQueue {
             case ResponseCode.SUCCESS,
                     ResponseCode.PULL_NOT_FOUND,
                     ResponseCode.PULL_RETRY_IMMEDIATELY,
-                    ResponseCode.PULL_OFFSET_MOVED -> {
-                cached.addAll(ClientRequests.messages(response.orElseThrow()));
-                pullOffset = SimulatedConsumer.number(response.orElseThrow(), "nextBeginOffset");
-                consume();
-                client.after(0, this::pull);
-            }
+                    ResponseCode.PULL_OFFSET_MOVED -> advance(response.orElseThrow());
             default -> client.after(BACKOFF_MILLIS, this::pull);
         }
     }
 
+    private void advance(Frame response) {
+        cached.addAll(ClientRequests.messages(response));
+        pullOffset = SimulatedConsumer.number(response, "nextBeginOffset");
+        if (isPush() && response.code() == ResponseCode.PULL_OFFSET_MOVED) {
+            drop();
+            storedOffset = OptionalLong.of(pullOffset);
+            whenMoved.accept(this);
+            return;
+        }
+        if (isPush() && cached.isEmpty()) storedOffset = OptionalLong.of(pullOffset);
+        consume();
+        client.after(0, this::pull);
+    }
+
+    private boolean isPush() {
+        return !requests.settings().isLitePull();
+    }
+
     private void consume() {
-        if (isDropped || cached.isEmpty()) return;
+        if (isDropped || cached.isEmpty() || requests.settings().isHanging()) return;
         if (checks.isOrdered && client.world.nanos() >= trustedUntilNanos) {
             relock();
             return;
         }
         for (var message : cached) checks.consumed(client.id, ClientRequests.id(message), queue, message.queueOffset());
+        consumedOffset = OptionalLong.of(cached.getLast().queueOffset() + 1);
         cached.clear();
+        if (isPush()) storeConsumed();
+    }
+
+    /// Puts the offset after the last consumed message into the offset store.
+    void storeConsumed() {
+        if (consumedOffset.isPresent()) storedOffset = consumedOffset;
     }
 
     private void relock() {
@@ -97,13 +134,8 @@ final class PulledQueue {
         checks.trusts(client.id, queue, trustedUntilNanos);
     }
 
-    /// Returns the offset of the first message that is not consumed.
-    private long offset() {
-        return cached.isEmpty() ? pullOffset : cached.getFirst().queueOffset();
-    }
-
     void commit() {
-        requests.commit(queue, offset());
+        storedOffset.ifPresent(offset -> requests.commit(queue, offset));
     }
 
     /// Returns this queue's entry in the client's running info. Its key is an object, which is not standard JSON.
@@ -111,7 +143,13 @@ final class PulledQueue {
         return """
                 {"brokerName":"%s","queueId":%s,"topic":"%s"}:\
                 {"commitOffset":%s,"droped":%s,"lastPullTimestamp":%s,"locked":%s}""".formatted(
-                        queue.broker(), queue.queueId(), queue.topic(), offset(), isDropped, lastPullMillis, isLocked);
+                        queue.broker(),
+                        queue.queueId(),
+                        queue.topic(),
+                        storedOffset.orElse(-1),
+                        isDropped,
+                        lastPullMillis,
+                        isLocked);
     }
 
     /// Stops pulling and consuming.

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
-import io.trijet.protocol.body.ConsumeFrom;
 import io.trijet.protocol.body.ConsumeType;
 import io.trijet.protocol.body.ConsumerRegistration;
 import io.trijet.protocol.body.MessageModel;
@@ -21,13 +20,17 @@ import java.util.stream.Collectors;
 ///
 /// Another thread of the client renews the locks, so a renewal can meet an unlock. The model makes that frequent.
 final class RemotingConsumerProcess implements ConsumerProcess, JavaRemotingClient.PushConsumer {
+    private static final long FIRST_COMMIT_MILLIS = 10_000;
     private static final long COMMIT_MILLIS = 5_000;
     private static final long RENEWAL_MILLIS = 20_000;
     private static final long FIRST_PULL_MILLIS = 500;
+    /// How long version 4.9 keeps a queue whose offset the broker has rejected.
+    private static final long MOVED_MILLIS = 10_000;
 
     private final JavaRemotingClient client;
     private final GroupChecks checks;
     private final GroupRequests requests;
+    private final ConsumerSettings settings;
     private final List<String> topics;
     private final RebalanceTimer timer;
     private final Map<QueueId, PulledQueue> owned = new TreeMap<>();
@@ -38,13 +41,13 @@ final class RemotingConsumerProcess implements ConsumerProcess, JavaRemotingClie
     private OptionalLong stopNanos = OptionalLong.empty();
     private boolean isStopping;
 
-    RemotingConsumerProcess(JavaRemotingClient client, GroupChecks checks, boolean isLitePull) {
+    RemotingConsumerProcess(JavaRemotingClient client, GroupChecks checks, ConsumerSettings settings) {
         this.client = client;
         this.checks = checks;
-        requests = new GroupRequests(client, checks.group, isLitePull);
-        topics = isLitePull
-                ? List.of(EverydayProducer.TOPIC)
-                : List.of(Names.retryTopic(checks.group), EverydayProducer.TOPIC);
+        requests = new GroupRequests(client, checks.group, settings);
+        this.settings = settings;
+        topics = new ArrayList<>(settings.queueCounts().keySet());
+        if (!settings.isLitePull()) topics.addFirst(Names.retryTopic(checks.group));
         timer = new RebalanceTimer(client, this::rebalance);
         for (var topic : topics) subscriptionVersions.put(topic, ClientRequests.wallMillis(client.world));
     }
@@ -52,7 +55,11 @@ final class RemotingConsumerProcess implements ConsumerProcess, JavaRemotingClie
     @Override
     public void start() {
         client.startConsumer(this);
-        client.every(COMMIT_MILLIS, () -> owned.values().forEach(PulledQueue::commit));
+        client.after(
+                FIRST_COMMIT_MILLIS,
+                () -> client.repeat(COMMIT_MILLIS, () -> owned.values().forEach(PulledQueue::commit)));
+        if (settings.isLitePull())
+            client.repeat(COMMIT_MILLIS, () -> owned.values().forEach(PulledQueue::storeConsumed));
         if (checks.isOrdered)
             client.every(
                     RENEWAL_MILLIS,
@@ -64,9 +71,9 @@ final class RemotingConsumerProcess implements ConsumerProcess, JavaRemotingClie
     public ConsumerRegistration registration() {
         return new ConsumerRegistration(
                 checks.group,
-                requests.isLitePull() ? ConsumeType.CONSUME_ACTIVELY : ConsumeType.CONSUME_PASSIVELY,
+                settings.isLitePull() ? ConsumeType.CONSUME_ACTIVELY : ConsumeType.CONSUME_PASSIVELY,
                 MessageModel.CLUSTERING,
-                ConsumeFrom.CONSUME_FROM_LAST_OFFSET,
+                settings.registeredFrom(),
                 topics.stream()
                         .map(topic -> Subscription.ofTags(topic, Subscription.ALL, subscriptionVersion(topic)))
                         .toList());
@@ -112,11 +119,7 @@ final class RemotingConsumerProcess implements ConsumerProcess, JavaRemotingClie
     private List<QueueId> share(String topic, List<String> members) {
         int index = members.stream().sorted().toList().indexOf(client.id);
         if (index < 0) return List.of();
-        var all = topic.equals(EverydayProducer.TOPIC)
-                ? EverydayProducer.queues(client.shards)
-                : client.shards.stream()
-                        .map(shard -> new QueueId(shard, topic, 0))
-                        .toList();
+        var all = settings.queues(client.shards, topic);
         int each = all.size() / members.size();
         int rest = all.size() % members.size();
         int from = index * each + Math.min(index, rest);
@@ -137,7 +140,7 @@ final class RemotingConsumerProcess implements ConsumerProcess, JavaRemotingClie
                 () -> {
                     for (var held : taken)
                         client.after(client.version.pacesRebalances() ? FIRST_PULL_MILLIS : 0, held::pull);
-                    if (requests.isLitePull() || (surplus.isEmpty() && taken.isEmpty())) then.run();
+                    if (settings.isLitePull() || (surplus.isEmpty() && taken.isEmpty())) then.run();
                     else announceChange(topic, then);
                 });
     }
@@ -155,14 +158,25 @@ final class RemotingConsumerProcess implements ConsumerProcess, JavaRemotingClie
     }
 
     private void take(QueueId queue, Consumer<PulledQueue> whenTaken, Runnable then) {
-        requests.startOffset(queue, found -> {
+        requests.start(queue, () -> checks.answered(queue.topic()), found -> {
             if (isStopping) return;
-            found.ifPresent(offset -> {
-                var held = new PulledQueue(requests, checks, queue, offset, () -> subscriptionVersion(queue.topic()));
+            found.ifPresent(start -> {
+                var held = new PulledQueue(
+                        requests, checks, queue, start, () -> subscriptionVersion(queue.topic()), this::moved);
                 owned.put(queue, held);
                 whenTaken.accept(held);
             });
             then.run();
+        });
+    }
+
+    /// Commits the offset that the broker has proposed, and gives up the queue until the next rebalance.
+    private void moved(PulledQueue held) {
+        boolean isPrompt = client.version.rebalancesAtMovedOffset();
+        client.after(isPrompt ? 0 : MOVED_MILLIS, () -> {
+            if (isStopping || owned.get(held.queue) != held) return;
+            giveUp(held);
+            if (isPrompt) rebalanceSoon();
         });
     }
 

@@ -114,7 +114,7 @@ record RunPlan(
             return plan.site(choice.nodes().orElse(3), plan.shards, plan.intensity.meanCalmNanos(), faults);
         if (faults.contains(Fault.PARTIAL_PARTITION))
             return plan.scenario(choice.nodes().orElse(PartitionScenario.drawNodeCount(world)));
-        if (faults.contains(Fault.EVERYDAY)) return plan.everyday();
+        if (EverydayScenario.hasItsCluster(faults)) return plan.everyday();
         if (ScenarioRun.scenario(faults).isPresent())
             return plan.scenario(choice.nodes().orElse(Math.min(nodes, 3)));
         return plan.isLight() ? plan.lightened(choice.nodes().orElse(Math.min(nodes, 5))) : plan;

@@ -16,8 +16,14 @@ import java.util.Set;
 /// a cluster that is otherwise idle, and choose the times of their faults themselves.
 final class ScenarioRun {
     /// The scenarios in order of precedence: a seed that draws several runs the first.
-    static final List<Fault> SCENARIOS =
-            List.of(Fault.DAYS, Fault.FLOOD, Fault.DRILLS, Fault.APPLICATIONS, Fault.PARTIAL_PARTITION, Fault.EVERYDAY);
+    static final List<Fault> SCENARIOS = List.of(
+            Fault.DAYS,
+            Fault.FLOOD,
+            Fault.DRILLS,
+            Fault.APPLICATIONS,
+            Fault.PARTIAL_PARTITION,
+            Fault.EVERYDAY,
+            Fault.NEW_GROUPS);
 
     private static final int MAX_VIOLATIONS = 5;
 
@@ -42,6 +48,8 @@ final class ScenarioRun {
             for (var event : EverydayEvent.values()) kinds.addAll(event.faults);
             return kinds;
         }
+        if (scenario == Fault.NEW_GROUPS)
+            return EnumSet.of(scenario, Fault.LOOPS, Fault.KILL, Fault.PROMOTE, Fault.KILL_CONSUMER);
         var kinds = EnumSet.of(scenario, Fault.LOOPS, Fault.COLD_DISK, Fault.KILL, Fault.POWER_CUT, Fault.BLACKOUT);
         if (scenario == Fault.FLOOD)
             kinds.addAll(Set.of(Fault.LEAVE, Fault.PAUSE, Fault.CUT, Fault.RESET, Fault.PROMOTE));
@@ -85,6 +93,7 @@ final class ScenarioRun {
         else if (faults.contains(Fault.DRILLS)) new DrillScenario(stage).run();
         else if (faults.contains(Fault.PARTIAL_PARTITION)) new PartitionScenario(stage).run(this::violated);
         else if (faults.contains(Fault.EVERYDAY)) new EverydayScenario(stage, this::violated).run();
+        else if (faults.contains(Fault.NEW_GROUPS)) new NewGroupScenario(stage, this::violated).run();
         else new ApplicationScenario(stage, this::violated).run();
     }
 

@@ -67,6 +67,9 @@ enum Situation {
     KILLED_AFTER_GO_AWAY(In.RAFT),
     /// An ordered consumer repeated a receive whose response was lost, and got messages.
     RECEIVE_REPEATED(In.RAFT),
+    NEW_GROUPS_RESTARTED(In.RAFT),
+    /// A leader was killed or replaced while consumer groups first subscribed to their topics.
+    LEADER_CHANGED_AT_GROUP_START(In.RAFT),
     ISOLATED(In.REPLICATED),
     CONNECTION_RESET(In.REPLICATED),
     FORCE_FAILED,

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 
 /// Counts situations, seen by the simulator (`Situation`) and by the nodes (their fault metrics).
 final class Situations {
-    /// The situations that a mixed suite reaches too rarely. `PartitionSeedsTest` and `EverydaySeedsTest` require
-    /// them of their own seeds.
+    /// The situations that a mixed suite reaches too rarely. `PartitionSeedsTest`, `EverydaySeedsTest` and
+    /// `NewGroupSeedsTest` require them of their own seeds.
     private static final Set<Situation> RARE = Set.of(
             Situation.QUORUMS_ON_BOTH_SIDES,
             Situation.RELAY_LOST,
@@ -21,7 +21,9 @@ final class Situations {
             Situation.CONSUMERS_DEPLOYED,
             Situation.CONSUMERS_KILLED,
             Situation.KILLED_AFTER_GO_AWAY,
-            Situation.RECEIVE_REPEATED);
+            Situation.RECEIVE_REPEATED,
+            Situation.NEW_GROUPS_RESTARTED,
+            Situation.LEADER_CHANGED_AT_GROUP_START);
 
     private final EnumMap<Situation, Long> met = new EnumMap<>(Situation.class);
     private final TreeMap<String, Long> counted = new TreeMap<>();

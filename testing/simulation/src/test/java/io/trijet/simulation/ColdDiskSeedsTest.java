@@ -22,7 +22,8 @@ final class ColdDiskSeedsTest {
         var result = SimulationRun.of(
                 seed,
                 RunOptions.of(Optional.empty(), Main.FAULT_SECONDS * RunPlan.SECOND)
-                        .without(Fault.EVERYDAY));
+                        .without(Fault.EVERYDAY)
+                        .without(Fault.NEW_GROUPS));
 
         assertThat(result.plan().faults()).contains(Fault.COLD_DISK);
         assertThat(result.reducedSizes()).containsKey(reducedSize);

@@ -15,7 +15,8 @@ final class ThrottledSeedsTest {
         var result = SimulationRun.of(
                 2500166,
                 RunOptions.of(Optional.empty(), Main.FAULT_SECONDS * RunPlan.SECOND)
-                        .without(Fault.EVERYDAY));
+                        .without(Fault.EVERYDAY)
+                        .without(Fault.NEW_GROUPS));
 
         assertThat(result.plan().faults()).contains(Fault.VERSION_5, Fault.LOW_LIMITS);
         assertThat(result.reducedSizes()).containsKey("max-unacknowledged-bytes");
@@ -28,7 +29,8 @@ final class ThrottledSeedsTest {
         var result = SimulationRun.of(
                 2602604,
                 RunOptions.of(Optional.empty(), Main.FAULT_SECONDS * RunPlan.SECOND)
-                        .without(Fault.EVERYDAY));
+                        .without(Fault.EVERYDAY)
+                        .without(Fault.NEW_GROUPS));
 
         assertThat(result.plan().faults()).contains(Fault.MIRROR, Fault.LOW_LIMITS);
         assertThat(result.violations()).isEmpty();
