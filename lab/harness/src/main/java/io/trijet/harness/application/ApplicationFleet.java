@@ -96,6 +96,18 @@ public final class ApplicationFleet implements AutoCloseable {
                 roles.stream().filter(role -> role.kind().isProducer()).toList());
     }
 
+    /// Replaces the clients of these groups in one process of each class path, counted from 0, and waits until the new
+    /// ones are running.
+    public void replace(List<ClientRole> groups, int instance)
+            throws ClusterException, IOException, InterruptedException {
+        for (var group : groups) {
+            var process = consumers(group.library()).get(instance);
+            process.stop(group);
+            process.start(group);
+        }
+        awaitUp();
+    }
+
     private void startIn(List<ApplicationProcess> processes, List<ClientRole> roles)
             throws ClusterException, IOException, InterruptedException {
         for (var process : processes) for (var role : roles) if (process.has(role.library())) process.start(role);
@@ -117,6 +129,15 @@ public final class ApplicationFleet implements AutoCloseable {
     /// Shuts the clients of these roles down, without waiting. A producer first finishes its current messages.
     public void stop(Predicate<ClientRole> isStopped) throws IOException {
         for (var process : all) for (var role : process.roles()) if (isStopped.test(role)) process.stop(role);
+    }
+
+    /// Waits until the clients of these roles that were stopped or replaced have shut down.
+    public void awaitStopped(List<ClientRole> roles) throws ClusterException, InterruptedException {
+        boolean areDown = Polling.until(GRACE_PERIOD, START_POLL, () -> {
+            var _ = read();
+            return all.stream().noneMatch(process -> roles.stream().anyMatch(process::isStopping));
+        });
+        if (!areDown) throw new ClusterException("an application did not shut down its clients", logsHint());
     }
 
     /// Makes the producers send only messages that need no retry and no transaction check.

@@ -26,6 +26,7 @@ public final class ApplicationProcess {
     private final boolean isOld;
     private final Map<String, ClientRole> roles = new LinkedHashMap<>();
     private final Set<String> started = new HashSet<>();
+    private final Set<String> stopping = new HashSet<>();
     private int lifeCount = 1;
     private long readBytes;
     private Process process;
@@ -74,7 +75,10 @@ public final class ApplicationProcess {
     }
 
     void stop(ClientRole role) throws IOException {
-        if (roles.remove(role.name()) != null) send("stop " + role.name());
+        if (roles.remove(role.name()) == null) return;
+        started.remove(role.name());
+        stopping.add(role.name());
+        send("stop " + role.name());
     }
 
     void calm() throws IOException {
@@ -89,6 +93,11 @@ public final class ApplicationProcess {
     /// Returns whether all clients had started when the ledger was last read.
     boolean isUp() {
         return started.containsAll(roles.keySet());
+    }
+
+    /// Returns whether the role's client was still shutting down when the ledger was last read.
+    boolean isStopping(ClientRole role) {
+        return stopping.contains(role.name());
     }
 
     boolean isAlive() {
@@ -108,6 +117,7 @@ public final class ApplicationProcess {
                     new String(bytes, 0, length, StandardCharsets.UTF_8).lines().toList()) {
                 var entry = LedgerEntry.parse(line);
                 if (entry instanceof LedgerEntry.Started start) started.add(start.role());
+                if (entry instanceof LedgerEntry.Stopped stop) stopping.remove(stop.role());
                 ledger.add(entry);
             }
         }
@@ -128,6 +138,7 @@ public final class ApplicationProcess {
         lifeCount++;
         readBytes = 0;
         started.clear();
+        stopping.clear();
         process = spawn();
         for (var role : roles()) start(role);
     }

@@ -78,6 +78,7 @@ public final class ApplicationProgram {
             } catch (Exception e) { // `close` declares `Exception`.
                 context.report(role, e);
             }
+            context.record(new LedgerEntry.Stopped(LedgerEntry.nowMicros(), role));
         });
     }
 

@@ -24,7 +24,7 @@ record RemotingConsumers(ApplicationContext context, ClientRole role) {
     private AutoCloseable startLitePull() throws MQClientException {
         var consumer = new DefaultLitePullConsumer(role.name(), OwnCredentials.hook());
         consumer.setNamesrvAddr(context.nameServers());
-        consumer.subscribe(role.topic(), role.filter());
+        for (var topic : role.topics()) consumer.subscribe(topic, role.filter());
         consumer.start();
         return PollingThread.start(context, role, () -> consume(consumer.poll()), consumer::shutdown);
     }
@@ -33,7 +33,7 @@ record RemotingConsumers(ApplicationContext context, ClientRole role) {
         var consumer =
                 new DefaultMQPushConsumer(role.name(), OwnCredentials.hook(), new AllocateMessageQueueAveragely());
         consumer.setNamesrvAddr(context.nameServers());
-        consumer.subscribe(role.topic(), role.filter());
+        for (var topic : role.topics()) consumer.subscribe(topic, role.filter());
         if (role.kind() == ClientKind.POP) consumer.setClientRebalance(false);
         if (role.kind() == ClientKind.BROADCASTING) broadcast(consumer);
         MessageListenerOrderly orderly = (messages, _) ->

@@ -30,7 +30,10 @@ public record RoleResources(OperatorCommands operator, ClusterPlan plan) {
 
     private static String yaml(List<ClientRole> roles, int queueCount) {
         var text = new StringBuilder("topics:\n");
-        for (var topic : roles.stream().map(ClientRole::topic).distinct().toList()) {
+        for (var topic : roles.stream()
+                .flatMap(role -> role.topics().stream())
+                .distinct()
+                .toList()) {
             boolean isFifo = roles.stream().anyMatch(role -> role.topic().equals(topic) && isOrderedByCluster(role));
             text.append("  " + topic + ": { queues: " + queueCount + (isFifo ? ", type: FIFO" : "") + " }\n");
         }

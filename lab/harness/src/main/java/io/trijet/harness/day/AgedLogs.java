@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.day;
 
+import io.trijet.harness.cluster.ClusterException;
+import io.trijet.harness.evidence.MessageBody;
 import io.trijet.harness.evidence.SentMessageId;
+import io.trijet.harness.ledger.MessageTag;
 import io.trijet.harness.trial.Trial;
 import io.trijet.harness.workload.RecordingProducer;
 import io.trijet.tools.exit.Failure;
@@ -32,6 +35,19 @@ final class AgedLogs {
         try (var producer = RecordingProducer.start(trial.plan().namesrvAddresses(), TOPIC, run, OptionalInt.empty())) {
             for (int i = 0; i < MESSAGE_COUNT; i++) {
                 var _ = producer.send(new SentMessageId(run, 0, i), new Message(TOPIC, body));
+            }
+        }
+    }
+
+    /// Sends a message that is in no ledger to each of the topic's queues.
+    static void sendToEachQueue(Trial trial, String topic) throws ClusterException, InterruptedException {
+        var run = SentMessageId.newRun();
+        int queueCount = DayWorkload.QUEUES * trial.plan().brokerNames().size();
+        try (var producer = RecordingProducer.start(trial.plan().namesrvAddresses(), topic, run, OptionalInt.empty())) {
+            for (int i = 0; i < queueCount; i++) {
+                var id = new SentMessageId(run, 0, i);
+                var body = MessageBody.of(id, MessageBody.MINIMUM_BYTES);
+                var _ = producer.sendInOrder(id, new Message(topic, MessageTag.PLAIN.name(), body), i);
             }
         }
     }

@@ -38,16 +38,18 @@ final class DayActions {
     private final Trial trial;
     private final DayCluster cluster;
     private final ApplicationFleet fleet;
+    private final NewGroups newGroups;
     private final Random random;
     private final OperatorCommands operator;
     private int newTopicCount;
     private int deletedTopicCount;
     private int queueCount = DayWorkload.QUEUES;
 
-    DayActions(Trial trial, DayCluster cluster, ApplicationFleet fleet, Random random) {
+    DayActions(Trial trial, DayCluster cluster, ApplicationFleet fleet, NewGroups newGroups, Random random) {
         this.trial = trial;
         this.cluster = cluster;
         this.fleet = fleet;
+        this.newGroups = newGroups;
         this.random = random;
         operator = cluster.operator();
     }
@@ -66,6 +68,8 @@ final class DayActions {
             case CHECK_HEALTH -> checkHealth();
             case QUOTA -> quota();
             case NEW_TOPIC -> newTopic();
+            case NEW_GROUP -> newGroups.startAndRestart();
+            case ADD_TOPIC -> newGroups.addTopic();
             case CHANGE_QUEUES -> changeQueues();
             case DELETE_TOPIC -> deleteTopic();
             case MOVE_NODE -> moveNode();

@@ -25,6 +25,8 @@ public enum DayEvent {
     CHECK_HEALTH(Nature.PLANNED),
     QUOTA(Nature.PLANNED),
     NEW_TOPIC(Nature.PLANNED),
+    NEW_GROUP(Nature.PLANNED),
+    ADD_TOPIC(Nature.PLANNED),
     CHANGE_QUEUES(Nature.PLANNED),
     DELETE_TOPIC(Nature.PLANNED),
     MOVE_NODE(Nature.PLANNED),

@@ -19,7 +19,7 @@ public final class DayOptions {
     @Option(
             names = "--length",
             paramLabel = "LENGTH",
-            description = "with --day: whole (every event, about 7 minutes; default) or short (about 3 minutes)")
+            description = "with --day: whole (every event, about 8 minutes; default) or short (about 3 minutes)")
     private Optional<Length> length = Optional.empty();
 
     @Option(

@@ -101,17 +101,19 @@ public final class DayRun {
         try (var cluster = new DayCluster(trial, ports);
                 var fleet = ApplicationFleet.launch(launch, PROCESSES_PER_GROUP)) {
             var day = new DayRun(trial, cluster, fleet);
-            var unfinished = day.play(events, new DayActions(trial, cluster, fleet, random));
+            var unfinished = day.play(events, random);
             return new DayResult(
                     setup.seed(), launch.versions(), unfinished, logs.toString(), fleet.verdict(day.breaches));
         }
     }
 
     /// Plays the day, and returns why it ended early, or an empty string. What has happened until then is still judged.
-    private String play(List<DayEvent> events, DayActions actions)
+    private String play(List<DayEvent> events, Random random)
             throws ClusterException, IOException, InterruptedException {
+        var newGroups = new NewGroups(trial, fleet, events);
+        var actions = new DayActions(trial, cluster, fleet, newGroups, random);
         try {
-            morning(events);
+            morning(events, newGroups);
             for (int i = 0; i < events.size() && cluster.exited().isEmpty(); i++) {
                 // The last retries and transaction checks then end with the day, instead of prolonging it.
                 if (i > 0 && i == events.size() - 1) fleet.calm();
@@ -133,10 +135,12 @@ public final class DayRun {
         }
     }
 
-    private void morning(List<DayEvent> events) throws Failure, IOException, InterruptedException {
+    private void morning(List<DayEvent> events, NewGroups newGroups) throws Failure, IOException, InterruptedException {
+        var resources = new RoleResources(cluster.operator(), cluster.plan());
+        newGroups.prepare(resources);
         AgedLogs.fill(trial);
         var roles = DayWorkload.morning(events);
-        new RoleResources(cluster.operator(), cluster.plan()).create(roles, DayWorkload.QUEUES);
+        resources.create(roles, DayWorkload.QUEUES);
         trial.log().note("starting " + roles.size() + " producers and consumer groups");
         fleet.start(roles);
         trial.hold(MORNING);

@@ -32,6 +32,7 @@ public final class ClientLedger {
                 if (!role(start.role()).kind().isProducer())
                     reader(start.role(), start.instance()).add(start);
             }
+            case LedgerEntry.Stopped _ -> {}
             case LedgerEntry.Attempt attempt -> addAttempt(attempt);
             case LedgerEntry.Ack ack -> message(ack.id()).orElseThrow().acknowledge(ack);
             case LedgerEntry.SendError error -> sendErrors.add(error);

@@ -2,6 +2,7 @@
 package io.trijet.harness.ledger;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -9,12 +10,14 @@ import java.util.stream.Stream;
 /// One producer or consumer group of an application. `name` is the group's name.
 ///
 /// A producer has `threadCount` threads, each of which sends one message at a time, and pauses after each. A consumer
-/// that `isFiltered` does not subscribe to `MessageTag.UNWANTED`.
+/// that `isFiltered` does not subscribe to `MessageTag.UNWANTED`. A remoting consumer subscribes to `topics`, of
+/// which only `topic` may get messages.
 public record ClientRole(
         String name,
         ClientLibrary library,
         ClientKind kind,
         String topic,
+        List<String> topics,
         boolean isFiltered,
         int threadCount,
         Duration pause) {
@@ -29,12 +32,14 @@ public record ClientRole(
     public static final Duration SIMPLE_INVISIBLE_TIME = Duration.ofSeconds(10);
 
     public static ClientRole consumer(ClientLibrary library, ClientKind kind, String topic) {
-        return new ClientRole(name(library, kind, topic), library, kind, topic, false, 0, Duration.ZERO);
+        return new ClientRole(
+                name(library, kind, topic), library, kind, topic, List.of(topic), false, 0, Duration.ZERO);
     }
 
     public static ClientRole producer(
             ClientLibrary library, ClientKind kind, String topic, int threadCount, Duration pause) {
-        return new ClientRole(name(library, kind, topic), library, kind, topic, false, threadCount, pause);
+        return new ClientRole(
+                name(library, kind, topic), library, kind, topic, List.of(topic), false, threadCount, pause);
     }
 
     private static String name(ClientLibrary library, ClientKind kind, String topic) {
@@ -45,12 +50,17 @@ public record ClientRole(
     }
 
     public ClientRole filtered() {
-        return new ClientRole(name, library, kind, topic, true, threadCount, pause);
+        return new ClientRole(name, library, kind, topic, topics, true, threadCount, pause);
     }
 
     /// Returns a role that differs only in its name, which ends with `number`.
     public ClientRole numbered(int number) {
-        return new ClientRole(name + "-" + number, library, kind, topic, isFiltered, threadCount, pause);
+        return new ClientRole(name + "-" + number, library, kind, topic, topics, isFiltered, threadCount, pause);
+    }
+
+    /// Returns the same group in a process with other subscriptions.
+    public ClientRole subscribedTo(List<String> others) {
+        return new ClientRole(name, library, kind, topic, others, isFiltered, threadCount, pause);
     }
 
     /// Returns the library and the kind, such as `Java 4.9 lite pull`.
@@ -95,7 +105,7 @@ public record ClientRole(
 
     /// Returns the role as one line, which `parse` reads.
     public String toLine() {
-        return Stream.of(name, library, kind, topic, isFiltered, threadCount, pause)
+        return Stream.of(name, library, kind, topic, String.join(",", topics), isFiltered, threadCount, pause)
                 .map(String::valueOf)
                 .collect(Collectors.joining(" "));
     }
@@ -107,8 +117,9 @@ public record ClientRole(
                 ClientLibrary.valueOf(words[1]),
                 ClientKind.valueOf(words[2]),
                 words[3],
-                Boolean.parseBoolean(words[4]),
-                Integer.parseInt(words[5]),
-                Duration.parse(words[6]));
+                List.of(words[4].split(",", -1)),
+                Boolean.parseBoolean(words[5]),
+                Integer.parseInt(words[6]),
+                Duration.parse(words[7]));
     }
 }

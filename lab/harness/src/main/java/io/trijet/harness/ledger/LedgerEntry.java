@@ -17,6 +17,9 @@ public sealed interface LedgerEntry {
     /// The process `instance` has started its client of a role.
     record Started(long micros, String role, String instance) implements LedgerEntry {}
 
+    /// A process has shut down its client of a role.
+    record Stopped(long micros, String role) implements LedgerEntry {}
+
     /// A producer begins to send a message. It repeats a failed send, with another entry.
     record Attempt(long micros, String role, String id, MessageTag tag, long delayMicros) implements LedgerEntry {}
 
@@ -40,6 +43,7 @@ public sealed interface LedgerEntry {
     default String toLine() {
         return switch (this) {
             case Started it -> line("started", it.micros, it.role, it.instance);
+            case Stopped it -> line("stopped", it.micros, it.role);
             case Attempt it -> line("attempt", it.micros, it.role, it.id, it.tag, it.delayMicros);
             case Ack it -> line("ack", it.micros, it.id, it.queue, it.offset);
             case SendError it -> line("error", it.micros, it.role, it.reason.replaceAll("\\s+", " "));
@@ -57,6 +61,7 @@ public sealed interface LedgerEntry {
         long micros = Long.parseLong(fields[1]);
         return switch (fields[0]) {
             case "started" -> new Started(micros, fields[2], fields[3]);
+            case "stopped" -> new Stopped(micros, fields[2]);
             case "attempt" ->
                 new Attempt(micros, fields[2], fields[3], MessageTag.valueOf(fields[4]), Long.parseLong(fields[5]));
             case "ack" -> new Ack(micros, fields[2], fields[3], Long.parseLong(fields[4]));

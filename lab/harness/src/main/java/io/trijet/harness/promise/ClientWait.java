@@ -19,6 +19,8 @@ public enum ClientWait {
     PULL_TIMEOUT("Java 4.9 does not notice a closed connection, and waits 30 s for its pulls", 30),
     /// It ends earlier if the process has started again.
     STOPPED_INSTANCE("a broadcasting consumer receives nothing while its process is stopped", 60),
+    /// It ends earlier if the group's last process has started.
+    ABSENT_GROUP("a queue is not consumed while its process is stopped, or does not subscribe to its topic yet", 60),
     /// The bound is the group's own delay: 10 s for POP, and otherwise 1 s.
     RETRY_DELAY("a failed message, and an ordered queue behind it, wait for the retry delay", 10);
 

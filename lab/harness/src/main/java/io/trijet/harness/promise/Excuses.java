@@ -61,6 +61,7 @@ record Excuses(RunTimeline timeline, LedgerReader reader) {
         for (var change : timeline.newQueues()) routePoll(change).ifPresent(all::add);
         for (var restart : timeline.restarts()) ofRestart(restart).ifPresent(all::add);
         for (var restart : timeline.restarts()) delayedUnlock(restart, wait).ifPresent(all::add);
+        for (var absence : timeline.absences()) ofAbsence(absence).ifPresent(all::add);
         for (var period : timeline.periods()) ofFault(period).ifPresent(all::add);
         all.removeIf(excuse -> excuse.cause.holdsSingleMessages()
                 && wait.fromMicros() > excuse.fromMicros + IN_FLIGHT_MICROS
@@ -136,6 +137,12 @@ record Excuses(RunTimeline timeline, LedgerReader reader) {
             if (start.micros() > restart.micros()) until = Math.min(until, start.micros());
         var nature = restart.isCrash() ? Nature.CLIENT_FAULT : Nature.PLANNED;
         return Optional.of(new Excuse(ClientWait.STOPPED_INSTANCE, restart.micros(), until, nature));
+    }
+
+    private Optional<Excuse> ofAbsence(RunTimeline.Absence absence) {
+        if (!absence.roles().contains(role().name())) return Optional.empty();
+        long until = Math.min(absence.toMicros(), absence.fromMicros() + ClientWait.ABSENT_GROUP.boundMicros());
+        return Optional.of(new Excuse(ClientWait.ABSENT_GROUP, absence.fromMicros(), until, Nature.PLANNED));
     }
 
     private Optional<Excuse> ofFault(RunTimeline.Period period) {

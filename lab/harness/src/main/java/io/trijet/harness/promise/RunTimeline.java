@@ -14,6 +14,7 @@ public final class RunTimeline {
     private final List<Period> periods = new ArrayList<>();
     private final List<Restart> restarts = new ArrayList<>();
     private final List<NewQueues> newQueues = new ArrayList<>();
+    private final List<Absence> absences = new ArrayList<>();
 
     /// What happens during a period, which decides how long a message may wait.
     public enum Nature {
@@ -44,6 +45,9 @@ public final class RunTimeline {
     /// A topic was created, or got more queues.
     public record NewQueues(String topic, long micros) {}
 
+    /// Groups had queues for which none of their processes was running with a subscription to the topic.
+    public record Absence(Set<String> roles, long fromMicros, long toMicros) {}
+
     /// Begins a period, and ends the previous one. Delays before the first period are not judged.
     public void add(Period period) {
         periods.add(period);
@@ -57,6 +61,10 @@ public final class RunTimeline {
         newQueues.add(change);
     }
 
+    public void add(Absence absence) {
+        absences.add(absence);
+    }
+
     public List<Period> periods() {
         return Collections.unmodifiableList(periods);
     }
@@ -67,6 +75,10 @@ public final class RunTimeline {
 
     List<NewQueues> newQueues() {
         return newQueues;
+    }
+
+    List<Absence> absences() {
+        return absences;
     }
 
     /// Returns whether the first period had begun at the given time.

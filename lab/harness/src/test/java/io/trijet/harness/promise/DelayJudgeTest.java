@@ -9,6 +9,7 @@ import io.trijet.harness.ledger.MessageTag;
 import io.trijet.harness.promise.RunTimeline.Nature;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,6 +86,19 @@ final class DelayJudgeTest {
             """)
     void a_message_has_a_deadline(String event, ClientLibrary library, ClientKind kind, double sent, double deadline) {
         assertDeadline(() -> after(event, library, kind), sent, deadline);
+    }
+
+    @Test
+    void an_absent_group_is_excused_until_it_is_back() {
+        assertDeadline(
+                () -> {
+                    var script = new LedgerScript(ClientLibrary.JAVA_5, ClientKind.PUSH);
+                    script.timeline.add(new RunTimeline.Absence(
+                            Set.of(script.group.name()), LedgerScript.micros(100), LedgerScript.micros(106)));
+                    return script;
+                },
+                101,
+                109);
     }
 
     @Test
