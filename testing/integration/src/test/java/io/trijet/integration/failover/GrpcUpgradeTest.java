@@ -3,7 +3,6 @@ package io.trijet.integration.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.harness.cluster.NodeCommand;
 import io.trijet.harness.earlier.EarlierBuild;
 import io.trijet.harness.rounds.Polling;
 import io.trijet.integration.client.GrpcClients;
@@ -13,9 +12,7 @@ import io.trijet.integration.cluster.TestCluster;
 import io.trijet.integration.traffic.GrpcTraffic;
 import io.trijet.integration.traffic.ServerLoad;
 import io.trijet.integration.tree.SourceTree;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,16 +33,6 @@ final class GrpcUpgradeTest {
 
     @TempDir
     private Path directory;
-
-    /// The arguments of a JVM that runs a node of the released version.
-    private static Path released(String commit) throws Exception {
-        var sources = EarlierBuild.of(SourceTree.root(), commit).directory();
-        assertThat(Programs.run(List.of(sources.resolve("trijet").toString(), "server", "--help")))
-                .startsWith("0 ");
-        try (var files = Files.find(sources.resolve(".trijet"), 2, (file, _) -> file.endsWith("server.args"))) {
-            return files.findFirst().orElseThrow();
-        }
-    }
 
     private static AdminSession.Commands releasedCommands(String commit, TestCluster cluster) throws Exception {
         var launcher = EarlierBuild.of(SourceTree.root(), commit).directory().resolve("trijet");
@@ -78,20 +65,14 @@ final class GrpcUpgradeTest {
         else step.run();
     }
 
-    /// A restart of a node with the JVM arguments of one version.
-    private record Restart(int nodeIndex, Path arguments) {}
+    /// A restart of a node with this version or the released one.
+    private record Restart(int nodeIndex, boolean isCurrent) {}
 
     private void upgrade(String commit, int level, boolean onServers, boolean rollsBack) throws Exception {
-        var earlier = released(commit);
-        // Each start of a node reads this file anew.
-        var arguments = Files.copy(earlier, directory.resolve("node.args"));
-        var present = Programs.node();
-        var current = Path.of(present.jvmArguments().getFirst().substring(1));
-        var restarts =
-                new ArrayList<>(List.of(new Restart(0, current), new Restart(1, current), new Restart(2, current)));
-        if (rollsBack) restarts.addAll(List.of(new Restart(0, earlier), new Restart(0, current)));
-        var command = new NodeCommand(present.java(), List.of("@" + arguments, "-XX:TieredStopAtLevel=1"));
-        var setup = TestCluster.raft().startedBy(command).with(GrpcTraffic.SETTINGS);
+        var versions = new NodeVersions(commit, directory);
+        var restarts = new ArrayList<>(List.of(new Restart(0, true), new Restart(1, true), new Restart(2, true)));
+        if (rollsBack) restarts.addAll(List.of(new Restart(0, false), new Restart(0, true)));
+        var setup = TestCluster.raft().startedBy(versions.command()).with(GrpcTraffic.SETTINGS);
         try (var cluster = (onServers ? setup.onServers() : setup).start();
                 var clients = new GrpcClients(cluster.plan().grpcEndpoints(), true)) {
             new AdminSession(cluster, cluster::trijetHere, "on-released").run(directory);
@@ -105,7 +86,7 @@ final class GrpcUpgradeTest {
             try (var traffic = GrpcTraffic.start(cluster)) {
                 traffic.awaitMore();
                 for (var restart : restarts) {
-                    Files.copy(restart.arguments, arguments, StandardCopyOption.REPLACE_EXISTING);
+                    versions.select(restart.isCurrent);
                     var node = cluster.plan().nodes().get(restart.nodeIndex);
                     during(load, () -> {
                         assertThat(cluster.trijetHere("node", "drain", node.name()))
