@@ -29,7 +29,6 @@ final class FirstOffsetsTest {
                         .code())
                 .isZero();
         fillSegments(3);
-        send("T", "first");
     }
 
     private void send(String topic, String body) {
@@ -50,6 +49,7 @@ final class FirstOffsetsTest {
 
     @Test
     void a_queue_that_has_its_first_message_is_read_from_there() {
+        send("T", "first");
         fillSegments(2);
         cluster.node(0).kill();
         cluster.start();
@@ -60,7 +60,17 @@ final class FirstOffsetsTest {
     }
 
     @Test
+    void so_is_one_whose_first_message_came_after_retention_had_passed_the_deletion() {
+        for (int i = 0; i < 10 && cluster.node(0).shard().replication().start() == 0; i++) fillSegments(1);
+        assertThat(cluster.node(0).shard().replication().start()).isPositive();
+        send("T", "first");
+
+        assertThat(AgingCluster.offset(query())).isEqualTo(3);
+    }
+
+    @Test
     void a_queue_that_has_lost_its_first_message_follows_the_policy() {
+        send("T", "first");
         fillSegments(3);
         send("T", "second");
         fillSegments(2);

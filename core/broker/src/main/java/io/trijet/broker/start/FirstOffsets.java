@@ -27,6 +27,7 @@ public final class FirstOffsets {
     private void log(QueueKey queue, long firstOffset) {
         boolean isWanted = parts.isEnabled()
                 && parts.topics().find(queue.topic()) != null
+                && parts.machine().state().firstOffset(queue).isEmpty()
                 && parts.machine().admission().freeBytes() > 0;
         if (isWanted) parts.machine().propose(new StateChange.QueueBegan(queue, firstOffset), AppendListener.NOBODY);
     }

@@ -145,7 +145,7 @@ public final class ConsumeQueues extends RunIndex {
     }
 
     /// Sets the listener that receives the offset of each queue's first message since its topic was created, unless
-    /// that is 0. It must not change the index.
+    /// that is 0. It may also receive a later one, if the queue has become empty. It must not change the index.
     public void whenBegun(ObjLongConsumer<QueueKey> listener) {
         whenBegun = listener;
     }
@@ -162,11 +162,16 @@ public final class ConsumeQueues extends RunIndex {
         topics.forEach(older::refresh);
     }
 
+    /// Returns true if the queue may have had no message since its topic was created. A deleted topic's queue is known
+    /// for as long as its deletion is, which outlasts the deletion's record in the log.
+    private boolean mayBeUnused(QueueKey key, @Nullable ConsumeQueue queue) {
+        return queue == null || (queue.minOffset() == queue.maxOffset() && deletedAt(key.topic()) > 0);
+    }
+
     /// Adds one message. `queueOffset` must be the queue's `maxOffset`; an empty queue begins at any offset.
     public void append(QueueKey key, long queueOffset, QueueEntry entry) throws IOException {
         var queue = queues.get(key);
-        if (queueOffset > 0 && (queue == null || (queue.minOffset() == queue.maxOffset() && isWhole(key))))
-            whenBegun.accept(key, queueOffset);
+        if (queueOffset > 0 && mayBeUnused(key, queue)) whenBegun.accept(key, queueOffset);
         if (queue == null || queueOffset != queue.maxOffset()) queue = begin(key, queue, queueOffset);
         // An empty queue that begins at another offset discards its hidden entries.
         int before = queue.pendingCount();
