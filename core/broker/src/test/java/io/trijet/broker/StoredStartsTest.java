@@ -118,6 +118,16 @@ final class StoredStartsTest {
     }
 
     @Test
+    void no_client_is_answered_before_the_start_is_on_disk() {
+        age();
+        long resumeNanos = aging.cluster.world.nanos() + Duration.ofMillis(500).toNanos();
+        for (var node : aging.cluster.nodes) node.machine.disk().faults().stallUntil(resumeNanos);
+
+        assertThat(aging.query(B, 0).code()).isEqualTo(ResponseCode.QUERY_NOT_FOUND);
+        assertThat(aging.cluster.world.nanos()).isGreaterThanOrEqualTo(resumeNanos);
+    }
+
+    @Test
     void the_start_becomes_the_offsets_on_broker_names_that_no_consumer_has_asked() {
         age();
         subscribe(ConsumeType.CONSUME_ACTIVELY, ConsumeFrom.CONSUME_FROM_LAST_OFFSET)
