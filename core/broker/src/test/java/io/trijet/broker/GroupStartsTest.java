@@ -49,8 +49,7 @@ final class GroupStartsTest {
         aging.cluster.start();
         aging.cluster.pass(Duration.ofSeconds(5));
         assertThat(aging.firstPopped(A)).isEqualTo(aging.oldest(A, 2));
-        // A stored start has become an offset before retention passed it, so that the deleted messages are counted.
-        assertThat(offset(aging.query(A, 2))).isEqualTo(level < FeatureLevel.STARTS ? aging.oldest(A, 2) : 0);
+        assertThat(offset(aging.query(A, 2))).isEqualTo(aging.oldest(A, 2));
     }
 
     @Test

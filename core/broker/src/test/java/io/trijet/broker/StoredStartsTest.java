@@ -47,10 +47,12 @@ final class StoredStartsTest {
 
     /// Returns where a client with the default policy starts.
     private long startAtEnd(String broker, int queueId) {
-        var client = connect();
+        var client = subscribe(ConsumeType.CONSUME_ACTIVELY, ConsumeFrom.CONSUME_FROM_LAST_OFFSET);
         var known = query(client, broker, queueId);
         boolean asks = known.code() == ResponseCode.QUERY_NOT_FOUND;
-        return offset(asks ? ask(client, broker, RequestCode.GET_MAX_OFFSET, queue("", queueId)) : known);
+        long start = offset(asks ? ask(client, broker, RequestCode.GET_MAX_OFFSET, queue("", queueId)) : known);
+        client.hangUp();
+        return start;
     }
 
     /// Returns the response to a tool, which starts no group.
@@ -67,13 +69,17 @@ final class StoredStartsTest {
     }
 
     private TestClient subscribe(ConsumeType type, ConsumeFrom from) {
-        var subscriptions = List.of(Subscription.ofTags("T", Subscription.ALL, 1));
-        var consumer = new ConsumerRegistration(GROUP, type, MessageModel.CLUSTERING, from, subscriptions);
+        return register(GROUP, type, from, List.of(Subscription.ofTags("T", Subscription.ALL, 1)));
+    }
+
+    private TestClient register(String group, ConsumeType type, ConsumeFrom from, List<Subscription> subscriptions) {
+        var consumer = new ConsumerRegistration(group, type, MessageModel.CLUSTERING, from, subscriptions);
         var client = connect();
         var heartbeat = new Heartbeat("c", List.of(), List.of(consumer), 0, false);
         assertThat(client.ask(RequestCode.HEART_BEAT, Fields.NONE, heartbeat.encode())
                         .code())
                 .isZero();
+        aging.cluster.pass(Duration.ofMillis(10));
         return client;
     }
 
@@ -130,8 +136,6 @@ final class StoredStartsTest {
     @Test
     void the_start_becomes_the_offsets_on_broker_names_that_no_consumer_has_asked() {
         age();
-        subscribe(ConsumeType.CONSUME_ACTIVELY, ConsumeFrom.CONSUME_FROM_LAST_OFFSET)
-                .hangUp();
         startAtEnd(A, 0);
         aging.addBrokerName();
 
@@ -175,7 +179,8 @@ final class StoredStartsTest {
     @Test
     void a_request_for_the_end_decides_for_no_group_if_the_client_was_asked_for_two() {
         age();
-        var client = connect();
+        register("other", ConsumeType.CONSUME_ACTIVELY, ConsumeFrom.CONSUME_FROM_LAST_OFFSET, List.of());
+        var client = subscribe(ConsumeType.CONSUME_ACTIVELY, ConsumeFrom.CONSUME_FROM_LAST_OFFSET);
         ask(client, A, RequestCode.QUERY_CONSUMER_OFFSET, queue("other", 0));
         query(client, A, 0);
         ask(client, A, RequestCode.GET_MAX_OFFSET, queue("", 0));
@@ -194,6 +199,36 @@ final class StoredStartsTest {
         pass(2);
 
         assertThat(aging.query(B, 1).code()).isEqualTo(ResponseCode.QUERY_NOT_FOUND);
+    }
+
+    /// It may ask for the end only as the bound of a loop, or fall back to the oldest message as Flink does.
+    @Test
+    void a_consumer_that_assigns_its_queues_chooses_in_each_and_skips_nothing_at_the_end() {
+        age();
+        var client = register(GROUP, ConsumeType.CONSUME_ACTIVELY, ConsumeFrom.CONSUME_FROM_LAST_OFFSET, List.of());
+        assertThat(query(client, A, 0).code()).isEqualTo(ResponseCode.QUERY_NOT_FOUND);
+        ask(client, A, RequestCode.GET_MAX_OFFSET, queue("", 0));
+        aging.commit(A, 0, END);
+        send(B, 1);
+        pass(10);
+
+        assertThat(query(client, B, 1).code()).isEqualTo(ResponseCode.QUERY_NOT_FOUND);
+        assertThat(offset(ask(client, B, RequestCode.GET_MAX_OFFSET, queue("", 1))))
+                .isEqualTo(END);
+    }
+
+    @Test
+    void a_tool_gets_the_current_end_and_leaves_no_offsets() {
+        var tool = connect();
+        assertThat(offset(query(tool, A, 0))).isZero();
+        age();
+        assertThat(query(tool, A, 0).code()).isEqualTo(ResponseCode.QUERY_NOT_FOUND);
+        send(A, 0);
+
+        assertThat(offset(ask(tool, A, RequestCode.GET_MAX_OFFSET, queue("", 0))))
+                .isEqualTo(END + 1);
+        pass(10);
+        assertThat(stored(A, 0).code()).isEqualTo(ResponseCode.QUERY_NOT_FOUND);
     }
 
     @Test
@@ -221,7 +256,7 @@ final class StoredStartsTest {
         assertThat(startAtEnd(A, 0)).isEqualTo(END);
         aging.overflow(B, 0, 1);
 
-        assertThat(startAtEnd(B, 0)).isEqualTo(aging.oldest(B, 0));
+        assertThat(startAtEnd(B, 0)).isZero();
     }
 
     @Test
@@ -250,8 +285,6 @@ final class StoredStartsTest {
     @Test
     void a_group_that_is_deleted_with_its_offsets_starts_anew() {
         age();
-        subscribe(ConsumeType.CONSUME_ACTIVELY, ConsumeFrom.CONSUME_FROM_LAST_OFFSET)
-                .hangUp();
         startAtEnd(A, 0);
         pass(2);
         send(B, 0);

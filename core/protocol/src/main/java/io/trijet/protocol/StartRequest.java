@@ -25,6 +25,8 @@ public sealed interface StartRequest extends Request {
 
     /// What is known about where a group wants to start.
     enum Policy {
+        /// It does not subscribe to the topic, so its client assigns queues and chooses offsets itself, or is a tool.
+        UNSUBSCRIBED,
         /// Its client has not shown its policy yet.
         UNKNOWN,
         /// At a time that its client has not named yet.

@@ -148,7 +148,7 @@ public final class OffsetHandler implements Feature {
     /// Responds with the group's start in the queue, once that is committed.
     private void start(String group, QueueKey queue, Exchange exchange) {
         var wish = parts.starts.registeredWish(group, queue.topic());
-        boolean isOptional = wish.policy() == StartRequest.Policy.UNKNOWN && !parts.starts.hasHistory(queue);
+        boolean isOptional = wish.policy() != StartRequest.Policy.UNKNOWN_TIME && !parts.starts.hasHistory(queue);
         parts.starts.find(
                 wish,
                 isOptional,
@@ -198,10 +198,10 @@ public final class OffsetHandler implements Feature {
                 group,
                 queue.topic(),
                 queue.queueId(),
-                firstAdded -> exchange.guard(() -> answerStart(group, queue, firstAdded, exchange)));
+                firstAdded -> exchange.guard(() -> answerInferred(group, queue, firstAdded, exchange)));
     }
 
-    private void answerStart(String group, QueueKey queue, OptionalInt firstAdded, Exchange exchange) {
+    private void answerInferred(String group, QueueKey queue, OptionalInt firstAdded, Exchange exchange) {
         if (firstAdded.isEmpty()) rejectUnknownStart(group, queue, exchange);
         else if (queue.queueId() >= firstAdded.getAsInt())
             exchange.answer(OffsetRequests.response(queues.minOffset(queue)));

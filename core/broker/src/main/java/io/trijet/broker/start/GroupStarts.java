@@ -53,14 +53,23 @@ public final class GroupStarts {
     /// with the default whatever their policy is, and the members of a group may differ.
     public Wish registeredWish(String group, String topic) {
         var members = parts.memberships().of(group);
-        boolean wantsTime = members != null && members.first().from() == ConsumeFrom.CONSUME_FROM_TIMESTAMP;
+        if (members == null || !members.subscriptions().containsKey(topic))
+            return new Wish(group, topic, Policy.UNSUBSCRIBED);
+        boolean wantsTime = members.first().from() == ConsumeFrom.CONSUME_FROM_TIMESTAMP;
         return new Wish(group, topic, wantsTime ? Policy.UNKNOWN_TIME : Policy.UNKNOWN);
     }
 
-    /// Returns true if the group's registration says that it starts at the oldest message.
-    boolean registersOldest(String group) {
+    boolean hasMembers(String group) {
+        return parts.memberships().of(group) != null;
+    }
+
+    /// Returns true if a member's next lookup shows the group's policy. A consumer that assigns its queues itself looks
+    /// up offsets for other purposes too. One that starts at the oldest message looks up none.
+    boolean showsPolicy(String group, String topic) {
         var members = parts.memberships().of(group);
-        return members != null && members.first().from() == ConsumeFrom.CONSUME_FROM_FIRST_OFFSET;
+        return members != null
+                && members.subscriptions().containsKey(topic)
+                && members.first().from() != ConsumeFrom.CONSUME_FROM_FIRST_OFFSET;
     }
 
     /// Passes the group's start to `whenKnown` once it is stored, or empty if a shard that it depends on does not

@@ -46,7 +46,8 @@ public final class PolicyQuestions implements Feature {
     /// Called when a client is told that its group has no offset in the queue, because `start` is not decided.
     public void asked(Address client, String group, QueueKey queue, ShardStart start) {
         var earlier = take(client, queue);
-        if (open.size() >= context.tuned(MAX_OPEN) || !memory.hasRoom(QUESTION_BYTES)) return;
+        if (!starts.hasMembers(group) || open.size() >= context.tuned(MAX_OPEN) || !memory.hasRoom(QUESTION_BYTES))
+            return;
         var named = Optional.of(group);
         boolean isAmbiguous =
                 earlier.filter(question -> !question.group.equals(named)).isPresent();
@@ -75,8 +76,7 @@ public final class PolicyQuestions implements Feature {
     }
 
     private void decide(Question question, QueueKey queue, Policy policy, long millis) {
-        // A group that starts at the oldest message asks nothing, so the request was another consumer's.
-        var asker = question.group.filter(group -> !starts.registersOldest(group));
+        var asker = question.group.filter(group -> starts.showsPolicy(group, queue.topic()));
         asker.ifPresent(group -> starts.find(
                 new Wish(group, queue.topic(), policy, millis),
                 false,

@@ -4,6 +4,7 @@ package io.trijet.broker.start;
 import io.trijet.cluster.config.Limit;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.StartRequest.Policy;
 import io.trijet.protocol.StartRequest.StoreStart;
 import io.trijet.protocol.StartRequest.Wish;
 import io.trijet.shard.ShardContext;
@@ -119,10 +120,11 @@ public final class StartCoordinator implements Feature {
         var before = stored(wish);
         var next = StartRule.next(before, wish.policy(), found);
         var change = new StateChange.StartStored(wish.group(), wish.topic(), next);
-        if (!next.equals(before) && mayStore(change, before == null))
+        if (!next.equals(before) && StartRule.isNeeded(next, wish.policy()) && mayStore(change, before == null))
             parts.machine().propose(change, AppendListener.NOBODY);
         var start = stored(wish);
-        var response = (start == null ? ShardStart.OLDEST : ShardStart.of(start, request.shard())).toResponse();
+        var unstored = new ShardStart(wish.policy() != Policy.UNSUBSCRIBED, List.of());
+        var response = (start == null ? unstored : ShardStart.of(start, request.shard())).toResponse();
         parts.appender()
                 .whenSafe(outcome -> exchange.endStored(
                         outcome, "leadership was lost before the start was safe", () -> exchange.answer(response)));

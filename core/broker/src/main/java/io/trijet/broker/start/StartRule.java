@@ -15,13 +15,25 @@ final class StartRule {
 
     /// Returns whether the request changes nothing, given the stored start.
     static boolean isSettled(boolean isDecided, Policy policy) {
-        return isDecided || policy == Policy.UNKNOWN || policy == Policy.UNKNOWN_TIME;
+        return isDecided
+                || switch (policy) {
+                    case UNSUBSCRIBED, UNKNOWN, UNKNOWN_TIME -> true;
+                    case OLDEST, END, TIME -> false;
+                };
     }
 
     /// Returns whether `next` needs the offsets that the shards find now.
     static boolean needsShards(@Nullable GroupStart stored, Policy policy) {
         if (stored == null) return policy != Policy.OLDEST;
         return !stored.isDecided() && policy == Policy.TIME;
+    }
+
+    /// Returns whether a new start is worth a record. One that nothing can move to a later offset is not, if the group
+    /// may never consume the topic.
+    static boolean isNeeded(GroupStart start, Policy policy) {
+        return policy != Policy.UNSUBSCRIBED
+                || start.isDecided()
+                || !start.offsets().isEmpty();
     }
 
     /// Returns the start after a request. `found` has each shard's finding, in which `isDecided` means that the group
@@ -37,7 +49,7 @@ final class StartRule {
             case TIME -> atFound;
             case END -> stored == null ? atFound : new GroupStart(true, stored.offsets());
             case UNKNOWN -> new GroupStart(isAllOldest, atFound.offsets());
-            case UNKNOWN_TIME -> new GroupStart(false, atFound.offsets());
+            case UNSUBSCRIBED, UNKNOWN_TIME -> new GroupStart(false, atFound.offsets());
         };
     }
 }
