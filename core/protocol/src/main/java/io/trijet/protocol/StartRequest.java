@@ -16,11 +16,11 @@ public sealed interface StartRequest extends Request {
     List<Command> COMMANDS = List.of(
             command(
                     to("STORE_START", 4091, MEMBERS, LEADER_OF_SAFE_TERM),
-                    (in, _) -> new StoreStart(wish(in), in.integer("shard")),
+                    (in, _) -> new StoreStart(options(in), in.integer("shard")),
                     cluster(UPDATE)),
             command(
                     to("FIND_START", 4092, MEMBERS, LEADER_OF_SAFE_TERM),
-                    (in, _) -> new FindStart(wish(in)),
+                    (in, _) -> new FindStart(options(in)),
                     cluster(UPDATE)));
 
     /// What is known about where a group wants to start.
@@ -40,8 +40,8 @@ public sealed interface StartRequest extends Request {
     }
 
     /// A group's policy for one topic. Only `Policy.TIME` uses `millis`.
-    record Wish(String group, String topic, Policy policy, long millis) {
-        public Wish(String group, String topic, Policy policy) {
+    record StartOptions(String group, String topic, Policy policy, long millis) {
+        public StartOptions(String group, String topic, Policy policy) {
             this(group, topic, policy, 0);
         }
 
@@ -54,17 +54,17 @@ public sealed interface StartRequest extends Request {
         }
     }
 
-    private static Wish wish(Fields in) throws InvalidRequestException {
+    private static StartOptions options(Fields in) throws InvalidRequestException {
         var name = in.text("policy");
         for (var policy : Policy.values())
             if (policy.name().equals(name))
-                return new Wish(in.text("consumerGroup"), in.text("topic"), policy, in.number("timestamp"));
+                return new StartOptions(in.text("consumerGroup"), in.text("topic"), policy, in.number("timestamp"));
         throw new InvalidRequestException(ResponseCode.INVALID_PARAMETER, "unknown start policy: " + name);
     }
 
     /// Asks the first shard to store the group's start unless it has one, and to return the offsets for `shard`.
-    record StoreStart(Wish wish, int shard) implements StartRequest {}
+    record StoreStart(StartOptions options, int shard) implements StartRequest {}
 
     /// Asks a shard where the group would start in its queues now. Changes nothing.
-    record FindStart(Wish wish) implements StartRequest {}
+    record FindStart(StartOptions options) implements StartRequest {}
 }

@@ -76,6 +76,9 @@ public final class FeatureLevel {
     /// The level that adds the topics that groups have left, their removal, and the messages that filters have passed.
     public static final int OWED_TOPICS = 6;
 
+    /// The level from which nodes report the client ids that several processes use.
+    public static final int SHARED_IDS = 6;
+
     public static final int NEWEST = LOCK_AGES;
 
     private static final String FILE = "LEVEL";

@@ -2,7 +2,7 @@
 package io.trijet.broker.group;
 
 import io.trijet.broker.start.GroupStarts;
-import io.trijet.broker.start.PolicyQuestions;
+import io.trijet.broker.start.PolicyLookups;
 import io.trijet.broker.start.ShardStart;
 import io.trijet.controller.group.SubscriptionGroups;
 import io.trijet.dispatch.client.SharedMemberships;
@@ -44,7 +44,7 @@ public final class OffsetHandler implements Feature {
             StaleOffsets stale,
             OffsetResets resets,
             GroupStarts starts,
-            PolicyQuestions questions) {}
+            PolicyLookups lookups) {}
 
     private final OffsetRequests requests;
     private final Parts parts;
@@ -147,10 +147,10 @@ public final class OffsetHandler implements Feature {
 
     /// Responds with the group's start in the queue, once that is committed.
     private void start(String group, QueueKey queue, Exchange exchange) {
-        var wish = parts.starts.registeredWish(group, queue.topic());
-        boolean isOptional = wish.policy() != StartRequest.Policy.UNKNOWN_TIME && !parts.starts.hasHistory(queue);
+        var options = parts.starts.registeredOptions(group, queue.topic());
+        boolean isOptional = options.policy() != StartRequest.Policy.UNKNOWN_TIME && !parts.starts.hasHistory(queue);
         parts.starts.find(
-                wish,
+                options,
                 isOptional,
                 start -> exchange.guard(() -> {
                     if (start.isEmpty() && !isOptional) {
@@ -160,17 +160,18 @@ public final class OffsetHandler implements Feature {
                     start.ifPresent(known -> parts.starts.adopt(group, queue.topic(), known));
                     offsets.readCommitted(exchange, () -> offsets.committed(group, queue), committed -> {
                         if (committed.isPresent()) exchange.answer(OffsetRequests.response(committed.getAsLong()));
-                        else answerStart(wish, queue, start, exchange);
+                        else answerStart(options, queue, start, exchange);
                     });
                 }));
     }
 
-    private void answerStart(StartRequest.Wish wish, QueueKey queue, Optional<ShardStart> start, Exchange exchange) {
+    private void answerStart(
+            StartRequest.StartOptions options, QueueKey queue, Optional<ShardStart> start, Exchange exchange) {
         if (start.isEmpty()) {
             exchange.answer(OffsetRequests.response(queues.minOffset(queue)));
-        } else if (parts.starts.awaitsPolicy(queue, start.get(), wish)) {
-            parts.questions.asked(exchange.connection().remote(), wish.group(), queue, start.get());
-            notFound(wish.group(), queue, exchange);
+        } else if (parts.starts.awaitsPolicy(queue, start.get(), options)) {
+            parts.lookups.asked(exchange.connection().remote(), options.group(), queue, start.get());
+            notFound(options.group(), queue, exchange);
         } else {
             exchange.answer(OffsetRequests.response(parts.starts.offsetIn(queue, start.get())));
         }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
-import io.trijet.broker.start.PolicyQuestions;
+import io.trijet.broker.start.PolicyLookups;
 import io.trijet.environment.CachedReads;
 import io.trijet.protocol.ConsumerRequest;
 import io.trijet.protocol.Fields;
@@ -22,7 +22,7 @@ public final class OffsetLookups implements Feature {
     private final StoreTimes times;
     private final ConsumerOffsets offsets;
     private final StaleOffsets stale;
-    private final PolicyQuestions questions;
+    private final PolicyLookups lookups;
 
     public OffsetLookups(
             OffsetRequests requests,
@@ -31,8 +31,8 @@ public final class OffsetLookups implements Feature {
             StoreTimes times,
             ConsumerOffsets offsets,
             StaleOffsets stale,
-            PolicyQuestions questions) {
-        this.questions = questions;
+            PolicyLookups lookups) {
+        this.lookups = lookups;
         this.requests = requests;
         this.leadership = leadership;
         this.queues = queues;
@@ -46,7 +46,7 @@ public final class OffsetLookups implements Feature {
         handlers.on(ConsumerRequest.MaxOffset.class, (request, exchange) -> {
             if (requests.exists(request.topic(), request.queueId(), exchange) && requests.knowsEnds(exchange)) {
                 var queue = new QueueKey(request.topic(), request.queueId());
-                var start = questions.wantsEnd(exchange.connection().remote(), queue);
+                var start = lookups.wantsEnd(exchange.connection().remote(), queue);
                 whenCertain(exchange, () -> {
                     long end = start.orElseGet(() -> queues.maxOffset(queue));
                     stale.reportedMaximum(exchange.connection().remote(), queue, end);
@@ -57,7 +57,7 @@ public final class OffsetLookups implements Feature {
         handlers.on(ConsumerRequest.MinOffset.class, (request, exchange) -> {
             if (requests.exists(request.topic(), request.queueId(), exchange)) {
                 var queue = new QueueKey(request.topic(), request.queueId());
-                questions.wantsOldest(exchange.connection().remote(), queue);
+                lookups.wantsOldest(exchange.connection().remote(), queue);
                 stale.reportedMinimum(exchange.connection().remote(), queue);
                 exchange.answer(OffsetRequests.response(queues.minOffset(queue)));
             }
@@ -81,7 +81,7 @@ public final class OffsetLookups implements Feature {
         if (!requests.exists(request.topic(), request.queueId(), exchange)
                 || (!isLeaderless && !requests.knowsEnds(exchange))) return;
         var queue = new QueueKey(request.topic(), request.queueId());
-        if (!request.upper()) questions.wantsTime(exchange.connection().remote(), queue, request.timestamp());
+        if (!request.upper()) lookups.wantsTime(exchange.connection().remote(), queue, request.timestamp());
         if (isLeaderless) search(request, queue, exchange);
         else whenCertain(exchange, () -> search(request, queue, exchange));
     }

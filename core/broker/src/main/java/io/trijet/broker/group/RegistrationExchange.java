@@ -10,6 +10,7 @@ import io.trijet.dispatch.client.RemoteClients;
 import io.trijet.dispatch.client.SharedMemberships;
 import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
+import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.MemberHealth;
 import io.trijet.replication.detector.FailureDetector;
 import io.trijet.shard.ShardContext;
@@ -68,13 +69,14 @@ public final class RegistrationExchange implements Feature {
             SharedMemberships memberships,
             ClientRegistry registry,
             RemoteClients remoteClients,
-            RegistrationMemory memory) {
+            RegistrationMemory memory,
+            FeatureLevel level) {
         this.context = context;
         this.detector = detector;
         this.memory = memory;
         this.remoteClients = remoteClients;
         this.memberships = memberships;
-        sender = new RegistrationSender(context, registry, peers.keySet());
+        sender = new RegistrationSender(context, registry, peers.keySet(), level);
         updatePeers();
         if (mayHavePeers()) registry.onChange(sender::changed);
     }

@@ -10,6 +10,7 @@ import io.trijet.dispatch.client.ClientRegistry;
 import io.trijet.environment.Connection;
 import io.trijet.environment.NodeId;
 import io.trijet.environment.Tunable;
+import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.ShardContext;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
@@ -36,6 +37,7 @@ final class RegistrationSender {
 
     private final ShardContext context;
     private final ClientRegistry registry;
+    private final FeatureLevel level;
     private final Set<NodeId> peers;
     private final long boot;
     /// The unique name of each connection: its address and a serial number, because version 5 clients may share an
@@ -54,7 +56,8 @@ final class RegistrationSender {
     private boolean isStepDue;
 
     /// Creates a sender. `peers` is a live view of the set of other nodes.
-    RegistrationSender(ShardContext context, ClientRegistry registry, Set<NodeId> peers) {
+    RegistrationSender(ShardContext context, ClientRegistry registry, Set<NodeId> peers, FeatureLevel level) {
+        this.level = level;
         this.context = context;
         this.registry = registry;
         this.peers = peers;
@@ -125,7 +128,7 @@ final class RegistrationSender {
         var part = new ArrayList<Entry>();
         for (int bytes = 0; bytes < context.tuned(PART_BYTES) && !from.isEmpty(); ) {
             var next = from.pollFirstEntry();
-            var entry = new Entry(next.getKey(), next.getValue());
+            var entry = new Entry(next.getKey(), next.getValue().map(this::asReported));
             int size = RegistrationMessage.size(entry);
             part.add(entry);
             bytes += size;
@@ -135,6 +138,10 @@ final class RegistrationSender {
             }
         }
         return part;
+    }
+
+    private Client asReported(Client client) {
+        return level.current() >= FeatureLevel.SHARED_IDS ? client : client.sharingIdAt(0);
     }
 
     private void send(NodeId to, MemorySegment message) {

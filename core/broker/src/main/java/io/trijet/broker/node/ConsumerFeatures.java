@@ -149,7 +149,8 @@ final class ConsumerFeatures {
         var registry = new ClientRegistry(() -> ClientRegistry.Limits.of(config.limits()), memory);
         var remoteClients = new RemoteClients(memory);
         var known = new ClusterClients(registry, remoteClients);
-        var others = new RegistrationExchange(context, node.detector(), memberships, registry, remoteClients, memory);
+        var others =
+                new RegistrationExchange(context, node.detector(), memberships, registry, remoteClients, memory, level);
         var pushes = new ClientPushes(
                 context.clock(),
                 context.lane(),
@@ -312,14 +313,14 @@ final class ConsumerFeatures {
                 stale,
                 resets,
                 starts.stored(),
-                starts.questions());
+                starts.lookups());
         var context = services.context();
         var times = services.storage().times();
         var requests = new OffsetRequests(context, services.replication(), services.leadership(), state.topics());
         return List.of(
                 new OffsetHandler(requests, parts, offsets, groups, starts.inferred()),
                 new OffsetLookups(
-                        requests, services.leadership(), parts.queues(), times, offsets, stale, starts.questions()),
+                        requests, services.leadership(), parts.queues(), times, offsets, stale, starts.lookups()),
                 new ResetHandler(
                         context,
                         requests,

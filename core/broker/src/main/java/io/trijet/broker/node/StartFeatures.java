@@ -4,7 +4,7 @@ package io.trijet.broker.node;
 import io.trijet.broker.group.InferredStarts;
 import io.trijet.broker.start.FirstOffsets;
 import io.trijet.broker.start.GroupStarts;
-import io.trijet.broker.start.PolicyQuestions;
+import io.trijet.broker.start.PolicyLookups;
 import io.trijet.broker.start.StartCoordinator;
 import io.trijet.broker.start.StartFinder;
 import io.trijet.broker.start.StartParts;
@@ -16,20 +16,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// The components of one shard that decide where consumer groups start.
-record StartFeatures(GroupStarts stored, PolicyQuestions questions, InferredStarts inferred, List<Feature> features) {
+record StartFeatures(GroupStarts stored, PolicyLookups lookups, InferredStarts inferred, List<Feature> features) {
     static StartFeatures of(ShardServices services, SubscriptionGroups groups) {
         var context = services.context();
         var parts = parts(services, groups);
         var starts = new GroupStarts(context, parts, new FirstOffsets(context, parts));
-        var questions = new PolicyQuestions(context, starts);
+        var lookups = new PolicyLookups(context, starts);
         var features = new ArrayList<Feature>();
-        features.add(questions);
+        features.add(lookups);
         features.add(new StartFinder(parts, starts, services.storage().times()));
         features.add(new StartSweep(context, parts, starts));
         var topics = new ClusterTopics(context.config(), parts.catalog());
         if (context.isFirst()) features.add(new StartCoordinator(context, parts, topics));
         var inferred = new InferredStarts(context, parts.machine(), topics, parts.router(), parts.level());
-        return new StartFeatures(starts, questions, inferred, features);
+        return new StartFeatures(starts, lookups, inferred, features);
     }
 
     private static StartParts parts(ShardServices services, SubscriptionGroups groups) {

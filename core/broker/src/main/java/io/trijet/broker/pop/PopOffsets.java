@@ -6,7 +6,7 @@ import io.trijet.broker.start.GroupStarts;
 import io.trijet.broker.start.ShardStart;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.StartRequest.Policy;
-import io.trijet.protocol.StartRequest.Wish;
+import io.trijet.protocol.StartRequest.StartOptions;
 import io.trijet.protocol.name.Names;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.state.StateChange;
@@ -92,9 +92,9 @@ final class PopOffsets {
             inferStarts(pop, whenKnown);
             return;
         }
-        var wish = new Wish(pop.group(), pop.topic(), pop.fromEnd() ? Policy.END : Policy.OLDEST);
+        var options = new StartOptions(pop.group(), pop.topic(), pop.fromEnd() ? Policy.END : Policy.OLDEST);
         boolean isOptional = !pop.fromEnd() || unstarted(pop).stream().noneMatch(starts::hasHistory);
-        starts.find(wish, isOptional, start -> {
+        starts.find(options, isOptional, start -> {
             boolean isKnown = start.isPresent() || isOptional;
             whenKnown.accept(isKnown ? Optional.of(startOffsets(pop, start)) : Optional.empty());
         });

@@ -3,7 +3,7 @@ package io.trijet.broker.start;
 
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.StartRequest.Policy;
-import io.trijet.protocol.StartRequest.Wish;
+import io.trijet.protocol.StartRequest.StartOptions;
 import io.trijet.protocol.body.ConsumeFrom;
 import io.trijet.protocol.name.Names;
 import io.trijet.shard.ShardContext;
@@ -51,12 +51,12 @@ public final class GroupStarts {
 
     /// Returns what the group's registration says about its policy. Only a time counts: lite pull consumers register
     /// with the default whatever their policy is, and the members of a group may differ.
-    public Wish registeredWish(String group, String topic) {
+    public StartOptions registeredOptions(String group, String topic) {
         var members = parts.memberships().of(group);
         if (members == null || !members.subscriptions().containsKey(topic))
-            return new Wish(group, topic, Policy.UNSUBSCRIBED);
+            return new StartOptions(group, topic, Policy.UNSUBSCRIBED);
         boolean wantsTime = members.first().from() == ConsumeFrom.CONSUME_FROM_TIMESTAMP;
-        return new Wish(group, topic, wantsTime ? Policy.UNKNOWN_TIME : Policy.UNKNOWN);
+        return new StartOptions(group, topic, wantsTime ? Policy.UNKNOWN_TIME : Policy.UNKNOWN);
     }
 
     boolean hasMembers(String group) {
@@ -75,14 +75,14 @@ public final class GroupStarts {
     /// Passes the group's start to `whenKnown` once it is stored, or empty if a shard that it depends on does not
     /// respond. If `isOptional`, the caller would start at the oldest message anyway, and does not wait through an
     /// outage.
-    public void find(Wish wish, boolean isOptional, Consumer<Optional<ShardStart>> whenKnown) {
-        var known = known(wish.group(), wish.topic());
-        if (known.isPresent() && StartRule.isSettled(known.get().isDecided(), wish.policy())) {
+    public void find(StartOptions options, boolean isOptional, Consumer<Optional<ShardStart>> whenKnown) {
+        var known = known(options.group(), options.topic());
+        if (known.isPresent() && StartRule.isSettled(known.get().isDecided(), options.policy())) {
             whenKnown.accept(known);
         } else if (isOptional && hasJustFailed()) {
             whenKnown.accept(Optional.empty());
         } else {
-            store(wish, whenKnown);
+            store(options, whenKnown);
         }
     }
 
@@ -97,8 +97,8 @@ public final class GroupStarts {
         return failedNanos.isPresent() && context.clock().nanos() - failedNanos.getAsLong() < FAILED_NANOS;
     }
 
-    void store(Wish wish, Consumer<Optional<ShardStart>> whenKnown) {
-        var fields = wish.fields().add("shard", context.number()).build();
+    void store(StartOptions options, Consumer<Optional<ShardStart>> whenKnown) {
+        var fields = options.fields().add("shard", context.number()).build();
         var self = context.config().own().broker();
         parts.router().send(0, RequestCode.STORE_START, fields, self, context.lane(), response -> {
             var start = ShardStart.read(response);
@@ -117,8 +117,8 @@ public final class GroupStarts {
     }
 
     /// Returns true if the group's start in this queue depends on a policy that its client has yet to show.
-    public boolean awaitsPolicy(QueueKey queue, ShardStart start, Wish wish) {
-        return !start.isDecided() && (wish.policy() == Policy.UNKNOWN_TIME || start.offsetIn(queue.queueId()) > 0);
+    public boolean awaitsPolicy(QueueKey queue, ShardStart start, StartOptions options) {
+        return !start.isDecided() && (options.policy() == Policy.UNKNOWN_TIME || start.offsetIn(queue.queueId()) > 0);
     }
 
     /// Commits a decided start as the group's offset in each of the topic's queues in which it has none, so that its

@@ -5,8 +5,8 @@ import io.trijet.cluster.config.Limit;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.StartRequest.Policy;
+import io.trijet.protocol.StartRequest.StartOptions;
 import io.trijet.protocol.StartRequest.StoreStart;
-import io.trijet.protocol.StartRequest.Wish;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.feature.Feature;
@@ -47,13 +47,13 @@ public final class StartCoordinator implements Feature {
     }
 
     private void store(StoreStart request, Exchange exchange) {
-        var wish = request.wish();
-        if (StartRule.needsShards(stored(wish), wish.policy())) new Inquiry(request, exchange).begin();
+        var options = request.options();
+        if (StartRule.needsShards(stored(options), options.policy())) new Inquiry(request, exchange).begin();
         else decide(request, List.of(), exchange);
     }
 
-    private @Nullable GroupStart stored(Wish wish) {
-        return parts.catalog().get().starts().of(wish.group(), wish.topic());
+    private @Nullable GroupStart stored(StartOptions options) {
+        return parts.catalog().get().starts().of(options.group(), options.topic());
     }
 
     /// Asks all shards of the topic at once.
@@ -74,7 +74,7 @@ public final class StartCoordinator implements Feature {
             var asked = IntStream.range(0, found.size()).filter(this::hasQueues).toArray();
             missingCount = asked.length;
             if (asked.length == 0) decide(request, found, exchange);
-            var fields = request.wish().fields().build();
+            var fields = request.options().fields().build();
             var self = context.config().own().broker();
             for (int shard : asked)
                 parts.router()
@@ -89,7 +89,7 @@ public final class StartCoordinator implements Feature {
 
         private boolean hasQueues(int shard) {
             var name = context.config().shards().get(shard);
-            return topics.of(name).own(request.wish().topic()) != null
+            return topics.of(name).own(request.options().topic()) != null
                     && !context.config().added().isComing(shard);
         }
 
@@ -116,14 +116,14 @@ public final class StartCoordinator implements Feature {
             exchange.answer(StateProposals.OVERLOADED);
             return;
         }
-        var wish = request.wish();
-        var before = stored(wish);
-        var next = StartRule.next(before, wish.policy(), found);
-        var change = new StateChange.StartStored(wish.group(), wish.topic(), next);
-        if (!next.equals(before) && StartRule.isNeeded(next, wish.policy()) && mayStore(change, before == null))
+        var options = request.options();
+        var before = stored(options);
+        var next = StartRule.next(before, options.policy(), found);
+        var change = new StateChange.StartStored(options.group(), options.topic(), next);
+        if (!next.equals(before) && StartRule.isNeeded(next, options.policy()) && mayStore(change, before == null))
             parts.machine().propose(change, AppendListener.NOBODY);
-        var start = stored(wish);
-        var unstored = new ShardStart(wish.policy() != Policy.UNSUBSCRIBED, List.of());
+        var start = stored(options);
+        var unstored = new ShardStart(options.policy() != Policy.UNSUBSCRIBED, List.of());
         var response = (start == null ? unstored : ShardStart.of(start, request.shard())).toResponse();
         parts.appender()
                 .whenSafe(outcome -> exchange.endStored(

@@ -4,7 +4,7 @@ package io.trijet.broker.start;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.StartRequest.FindStart;
 import io.trijet.protocol.StartRequest.Policy;
-import io.trijet.protocol.StartRequest.Wish;
+import io.trijet.protocol.StartRequest.StartOptions;
 import io.trijet.shard.feature.Feature;
 import io.trijet.shard.log.StoreTimes;
 import io.trijet.shard.request.Exchange;
@@ -36,28 +36,28 @@ public final class StartFinder implements Feature {
                 FindStart.class,
                 (request, exchange) -> parts.leadership()
                         .whenCertain(
-                                () -> exchange.guard(() -> find(request.wish(), exchange)),
+                                () -> exchange.guard(() -> find(request.options(), exchange)),
                                 () -> exchange.abandon("this node is no longer the leader")));
     }
 
-    private void find(Wish wish, Exchange exchange) {
-        var queues = starts.queuesOf(wish.topic());
-        if (wish.policy() == Policy.TIME) search(wish, queues, exchange);
-        else respond(wish, queues.stream().map(this::defaultStart).toList(), exchange);
+    private void find(StartOptions options, Exchange exchange) {
+        var queues = starts.queuesOf(options.topic());
+        if (options.policy() == Policy.TIME) search(options, queues, exchange);
+        else respond(options, queues.stream().map(this::defaultStart).toList(), exchange);
     }
 
     private long defaultStart(QueueKey queue) {
         return starts.hasHistory(queue) ? parts.queues().maxOffset(queue) : 0;
     }
 
-    private void search(Wish wish, List<QueueKey> queues, Exchange exchange) {
+    private void search(StartOptions options, List<QueueKey> queues, Exchange exchange) {
         var searches = queues.stream()
-                .map(queue -> times.firstFrom(queue, wish.millis()))
+                .map(queue -> times.firstFrom(queue, options.millis()))
                 .toList();
         exchange.steps()
                 .whenUnreadable(e -> exchange.reject(ResponseCode.SYSTEM_ERROR, "a queue cannot be read: " + e))
                 .retaining(() -> SEARCH_BYTES * searches.size())
-                .readEach(searches, StoreTimes.Search::offset, () -> respond(wish, offsetsOf(searches), exchange));
+                .readEach(searches, StoreTimes.Search::offset, () -> respond(options, offsetsOf(searches), exchange));
     }
 
     private static List<Long> offsetsOf(List<StoreTimes.Search> searches) throws IOException {
@@ -66,7 +66,7 @@ public final class StartFinder implements Feature {
         return offsets;
     }
 
-    private void respond(Wish wish, List<Long> offsets, Exchange exchange) {
-        exchange.answer(new ShardStart(starts.hasConsumed(wish.group(), wish.topic()), offsets).toResponse());
+    private void respond(StartOptions options, List<Long> offsets, Exchange exchange) {
+        exchange.answer(new ShardStart(starts.hasConsumed(options.group(), options.topic()), offsets).toResponse());
     }
 }

@@ -3,7 +3,7 @@ package io.trijet.broker.start;
 
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.StartRequest.Policy;
-import io.trijet.protocol.StartRequest.Wish;
+import io.trijet.protocol.StartRequest.StartOptions;
 import io.trijet.protocol.body.ConsumeType;
 import io.trijet.protocol.body.MessageModel;
 import io.trijet.replication.Leadership;
@@ -85,7 +85,7 @@ public final class StartSweep implements Feature {
             var start = ShardStart.of(each.getValue(), context.number());
             isIncomplete |= !starts.adopt(group, topic, start);
             if (!start.isDecided() && isReadingHistory(group, topic, start))
-                request(new Wish(group, topic, Policy.OLDEST));
+                request(new StartOptions(group, topic, Policy.OLDEST));
             count += starts.queuesOf(topic).size();
         }
         return count;
@@ -100,7 +100,8 @@ public final class StartSweep implements Feature {
         for (var topic : members.subscriptions().keySet()) {
             boolean isMissing =
                     starts.known(group, topic).isEmpty() && parts.topics().find(topic) != null;
-            if (isMissing && (isPush || starts.hasConsumed(group, topic))) request(starts.registeredWish(group, topic));
+            if (isMissing && (isPush || starts.hasConsumed(group, topic)))
+                request(starts.registeredOptions(group, topic));
         }
     }
 
@@ -112,9 +113,9 @@ public final class StartSweep implements Feature {
                         parts.machine().offset(group, queue).orElse(Long.MAX_VALUE) < start.offsetIn(queue.queueId()));
     }
 
-    private void request(Wish wish) {
+    private void request(StartOptions options) {
         if (requestCount >= MAX_REQUESTS) return;
         requestCount++;
-        starts.store(wish, _ -> requestCount--);
+        starts.store(options, _ -> requestCount--);
     }
 }
