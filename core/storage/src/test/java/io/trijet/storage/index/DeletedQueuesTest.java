@@ -143,6 +143,7 @@ final class DeletedQueuesTest {
         }
         send(again, "T");
         assertThat(again.get(new QueueKey("T", 2), 7)).isPresent();
+        assertThat(again.mayBeWhole(new QueueKey("T", 2))).isTrue();
         assertThat(again.maxOffset(new QueueKey("T", 2))).isEqualTo(8);
     }
 
