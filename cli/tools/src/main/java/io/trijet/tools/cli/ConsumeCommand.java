@@ -66,7 +66,8 @@ public final class ConsumeCommand implements Callable<Integer> {
 
     @Option(
             names = "--from-last",
-            description = "a new group starts at the end of the queues (default: at the beginning)")
+            description = "a new group starts at the end of each queue that retention has shortened, and at the"
+                    + " beginning of the others (default: always at the beginning)")
     private boolean fromLast;
 
     /// One message, printed as a line of JSON. Absent keys or tags are null.
