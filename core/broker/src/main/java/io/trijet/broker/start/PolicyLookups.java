@@ -46,8 +46,7 @@ public final class PolicyLookups implements Feature {
     /// Called when a client is told that its group has no offset in the queue, because `start` is not decided.
     public void asked(Address client, String group, QueueKey queue, ShardStart start) {
         var earlier = take(client, queue);
-        if (!starts.hasMembers(group) || open.size() >= context.tuned(MAX_OPEN) || !memory.hasRoom(ENTRY_BYTES))
-            return;
+        if (!starts.hasMembers(group) || open.size() >= context.tuned(MAX_OPEN) || !memory.hasRoom(ENTRY_BYTES)) return;
         var named = Optional.of(group);
         boolean isAmbiguous =
                 earlier.filter(expected -> !expected.group.equals(named)).isPresent();
