@@ -10,6 +10,12 @@ import io.trijet.environment.NodeId;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.body.ConsumeFrom;
+import io.trijet.protocol.body.ConsumeType;
+import io.trijet.protocol.body.ConsumerRegistration;
+import io.trijet.protocol.body.Heartbeat;
+import io.trijet.protocol.body.MessageModel;
+import io.trijet.protocol.body.Subscription;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.replication.FeatureLevel;
@@ -89,6 +95,19 @@ final class AgingCluster {
         }
         cluster.pass(Duration.ofSeconds(25));
         for (int queueId : queueIds) assertThat(oldest(broker, queueId)).isPositive();
+    }
+
+    /// Registers a pull consumer that subscribes to the topic, and waits until every node knows it.
+    void subscribe(TestClient client, String group) {
+        var consumer = new ConsumerRegistration(
+                group,
+                ConsumeType.CONSUME_ACTIVELY,
+                MessageModel.CLUSTERING,
+                ConsumeFrom.CONSUME_FROM_LAST_OFFSET,
+                List.of(Subscription.ofTags("T", Subscription.ALL, 1)));
+        var heartbeat = new Heartbeat("c", List.of(), List.of(consumer), 0, false);
+        client.ask(RequestCode.HEART_BEAT, Fields.NONE, heartbeat.encode());
+        cluster.pass(Duration.ofMillis(5));
     }
 
     long oldest(String broker, int queueId) {

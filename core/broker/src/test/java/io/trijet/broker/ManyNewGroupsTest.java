@@ -8,15 +8,8 @@ import static io.trijet.broker.AgingCluster.offset;
 import static io.trijet.broker.AgingCluster.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
-import io.trijet.protocol.body.ConsumeFrom;
-import io.trijet.protocol.body.ConsumeType;
-import io.trijet.protocol.body.ConsumerRegistration;
-import io.trijet.protocol.body.Heartbeat;
-import io.trijet.protocol.body.MessageModel;
-import io.trijet.protocol.body.Subscription;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.view.NodeView;
 import java.time.Duration;
@@ -47,23 +40,9 @@ final class ManyNewGroupsTest {
         return sum(shard -> shard.state().bytes());
     }
 
-    private void subscribe(TestClient client, String group) {
-        var consumer = new ConsumerRegistration(
-                group,
-                ConsumeType.CONSUME_ACTIVELY,
-                MessageModel.CLUSTERING,
-                ConsumeFrom.CONSUME_FROM_LAST_OFFSET,
-                List.of(Subscription.ofTags("T", Subscription.ALL, 1)));
-        client.ask(
-                RequestCode.HEART_BEAT,
-                Fields.NONE,
-                new Heartbeat("c", List.of(), List.of(consumer), 0, false).encode());
-        aging.cluster.pass(Duration.ofMillis(5));
-    }
-
     /// Asks each broker name where to start, as a client with the default policy does.
     private void start(TestClient client, String group) {
-        subscribe(client, group);
+        aging.subscribe(client, group);
         for (var broker : BROKER_NAMES) {
             var query = queue(group, 0).add("bname", broker).build();
             var response = client.ask(RequestCode.QUERY_CONSUMER_OFFSET, query);
@@ -80,7 +59,7 @@ final class ManyNewGroupsTest {
         for (var broker : BROKER_NAMES) aging.overflow(broker, 0, 1);
         var client = new TestClient(aging.cluster, aging.cluster.node(0));
         // This creates the groups, so that only their starts are measured.
-        for (int i = 0; i < GROUP_COUNT; i++) subscribe(client, "group-" + i);
+        for (int i = 0; i < GROUP_COUNT; i++) aging.subscribe(client, "group-" + i);
         long logBefore = logBytes();
         long stateBefore = stateBytes();
 

@@ -26,7 +26,10 @@ final class OwedOnAllBrokerNamesTest {
     private final AgingCluster aging = new AgingCluster(FeatureLevel.NEWEST, settings -> settings);
 
     OwedOnAllBrokerNamesTest() {
+        var consumer = new TestClient(aging.cluster, aging.cluster.node(0));
+        aging.subscribe(consumer, "pulls");
         aging.query(A, 0);
+        consumer.hangUp();
         aging.commit(A, 0, 0);
         aging.commit(B, 0, 0);
         aging.cluster.pass(Duration.ofSeconds(6));
