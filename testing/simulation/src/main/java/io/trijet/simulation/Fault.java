@@ -107,6 +107,10 @@ enum Fault {
     BURST,
     /// The nodes have small heaps of different sizes, and clients fill the shares of their memory budgets.
     SMALL_HEAPS,
+    /// Clients make the nodes hold as much memory as they can, while a census compares it with the budget.
+    GREEDY_CLIENTS,
+    /// Applications use old Java, Go and C++ clients, several processes per group, and names and sizes at their limits.
+    OTHER_CLIENTS,
     /// Initial capacities and the sizes of batches, steps and caches are small, often minimal (`DrawnSizes`).
     SMALL_SIZES,
     /// Configured limits are so low that ordinary requests are rejected (`DrawnSettings`).
@@ -236,6 +240,8 @@ enum Fault {
                     SECOND_CLUSTER,
                     BURST,
                     SMALL_HEAPS,
+                    GREEDY_CLIENTS,
+                    OTHER_CLIENTS,
                     SMALL_SIZES,
                     LOW_LIMITS,
                     FOCUSED,

@@ -99,6 +99,8 @@ final class FaultSchedule extends FaultSource {
                     LOST_MAJORITY,
                     BURST,
                     SMALL_HEAPS,
+                    GREEDY_CLIENTS,
+                    OTHER_CLIENTS,
                     COLD_DISK,
                     SMALL_SIZES,
                     LOW_LIMITS,
