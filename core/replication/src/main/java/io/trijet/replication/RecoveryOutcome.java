@@ -10,18 +10,27 @@ import java.util.Optional;
 /// `founder` has the most complete log among the `replicas` that respond; only it can perform the recovery.
 /// `generation` is the current generation of the queried member.
 public record RecoveryOutcome(
-        Verdict verdict,
-        String why,
-        Optional<NodeId> founder,
-        boolean mayLose,
-        long generation,
-        List<Replica> replicas) {
+        Verdict verdict, String why, Optional<NodeId> founder, Loss loss, long generation, List<Replica> replicas) {
     public RecoveryOutcome {
         replicas = List.copyOf(replicas);
     }
 
     public static RecoveryOutcome rejected(String why, long generation) {
-        return new RecoveryOutcome(Verdict.REFUSED, why, Optional.empty(), false, generation, List.of());
+        return new RecoveryOutcome(Verdict.REFUSED, why, Optional.empty(), Loss.NONE, generation, List.of());
+    }
+
+    /// Returns true if the operator must accept data loss for this recovery.
+    public boolean mayLose() {
+        return loss == Loss.POSSIBLE;
+    }
+
+    /// Whether a recovery can lose acknowledged messages.
+    public enum Loss {
+        NONE,
+        /// Only if an operator has relaxed `ack-zones = 2` while the founder was unreachable, which the founder
+        /// cannot know.
+        IF_ZONES_RELAXED,
+        POSSIBLE
     }
 
     public enum Verdict {

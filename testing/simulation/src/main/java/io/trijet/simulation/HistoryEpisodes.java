@@ -64,7 +64,8 @@ final class HistoryEpisodes {
         applications.sendMixed("saved", MAX_MESSAGES / 2);
         stage.pass(200);
         for (var other : others) stage.cluster.network().cut(survivor.id(), other.id());
-        if (stage.cluster.zones().needsTwoZones()) relax(others, true);
+        boolean isRelaxed = stage.cluster.zones().needsTwoZones();
+        if (isRelaxed) relax(others, true);
         stage.pass(3_000);
         var lost = sendDoomed();
         others.forEach(HistoryEpisodes::switchOff);
@@ -72,7 +73,7 @@ final class HistoryEpisodes {
         disconnectSome();
         stage.pass(2_000);
         for (var shard : stage.cluster.shards())
-            if (warnsOfLoss(recover(survivor, shard)))
+            if (warnsOfLoss(recover(survivor, shard), isRelaxed))
                 applications.drop(
                         lost.stream()
                                 .filter(each -> each.queue().broker().equals(shard))
@@ -93,8 +94,12 @@ final class HistoryEpisodes {
         return outcome;
     }
 
-    private static boolean warnsOfLoss(RecoveryOutcome outcome) {
-        return outcome.mayLose() || outcome.why().contains("cannot know");
+    private static boolean warnsOfLoss(RecoveryOutcome outcome, boolean isRelaxed) {
+        return switch (outcome.loss()) {
+            case NONE -> false;
+            case IF_ZONES_RELAXED -> isRelaxed;
+            case POSSIBLE -> true;
+        };
     }
 
     private void bringBack(List<SimulatedMember> members) {

@@ -406,9 +406,9 @@ final class ForcedRecoveryTest {
         send(scene, 0, "c", "d");
         lose(scene, 0, 2);
 
-        assertThat(scene.recover(scene.member(1), SHARD, RecoveryRequest.PLAN).why())
-                .contains("cannot know")
-                .doesNotContain("nothing is lost");
+        var plan = scene.recover(scene.member(1), SHARD, RecoveryRequest.PLAN);
+        assertThat(plan.loss()).isEqualTo(RecoveryOutcome.Loss.IF_ZONES_RELAXED);
+        assertThat(plan.why()).contains("cannot know").doesNotContain("nothing is lost");
         recover(scene, 1, RecoveryRequest.WITHOUT_LOSS);
         send(scene, 1, "x", "y", "z");
         assertThat(SimulatedConsumer.number(pull(scene, scene.caller("ahead"), 1, 4), "nextBeginOffset"))

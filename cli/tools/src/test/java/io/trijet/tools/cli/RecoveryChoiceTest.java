@@ -16,7 +16,7 @@ final class RecoveryChoiceTest {
         return new RecoveryAnswer(
                 node,
                 List.of(new RecoveryAnswer.RecoveryRow(
-                        "broker-a", verdict, "said by " + node, founder, true, 0, false, 0, List.of(replica))));
+                        "broker-a", verdict, "said by " + node, founder, true, false, 0, false, 0, List.of(replica))));
     }
 
     private static void requireChosen(RecoveryAnswer wanted, RecoveryAnswer other) {

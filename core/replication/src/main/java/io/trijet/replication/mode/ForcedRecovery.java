@@ -267,7 +267,7 @@ final class ForcedRecovery {
                 RecoveryOutcome.Verdict.DONE,
                 plan.why(),
                 plan.founder(),
-                plan.mayLose(),
+                plan.loss(),
                 store.generation().number(),
                 plan.replicas());
     }

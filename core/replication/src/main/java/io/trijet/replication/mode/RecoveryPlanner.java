@@ -38,24 +38,37 @@ record RecoveryPlanner(
                                 + " or restore a backup, which loses all newer messages");
             case RecoveryRule.Verdict.Possible(int number, boolean mayLose) -> {
                 var founder = member.membership.member(number).orElseThrow();
-                var why = mayLose
-                        ? "the other replicas can acknowledge messages without " + founder + ", so it may lack some"
-                        : assurance(founder);
+                var loss = loss(founder, mayLose);
                 yield new RecoveryOutcome(
-                        RecoveryOutcome.Verdict.POSSIBLE, why, Optional.of(founder), mayLose, generation, replicas());
+                        RecoveryOutcome.Verdict.POSSIBLE,
+                        explanation(loss, founder),
+                        Optional.of(founder),
+                        loss,
+                        generation,
+                        replicas());
             }
         };
     }
 
-    private String assurance(NodeId founder) {
-        if (!RecoveryRule.reliesOnZones(Objects.requireNonNull(responses.get(founder))))
-            return "nothing is lost, because every acknowledgement needed " + founder;
-        return founder + " has every message that was acknowledged in two zones. It cannot know whether"
-                + " 'trijet zone relax' was run without it; if so, messages acknowledged since then may be lost";
+    private RecoveryOutcome.Loss loss(NodeId founder, boolean mayLose) {
+        if (mayLose) return RecoveryOutcome.Loss.POSSIBLE;
+        return RecoveryRule.reliesOnZones(Objects.requireNonNull(responses.get(founder)))
+                ? RecoveryOutcome.Loss.IF_ZONES_RELAXED
+                : RecoveryOutcome.Loss.NONE;
+    }
+
+    private static String explanation(RecoveryOutcome.Loss loss, NodeId founder) {
+        return switch (loss) {
+            case NONE -> "nothing is lost, because every acknowledgement needed " + founder;
+            case IF_ZONES_RELAXED ->
+                founder + " has every message that was acknowledged in two zones. It cannot know whether"
+                        + " 'trijet zone relax' was run without it; if so, messages acknowledged since then may be lost";
+            case POSSIBLE -> "the other replicas can acknowledge messages without " + founder + ", so it may lack some";
+        };
     }
 
     RecoveryOutcome without(RecoveryOutcome.Verdict verdict, String why) {
-        return new RecoveryOutcome(verdict, why, Optional.empty(), false, generation, replicas());
+        return new RecoveryOutcome(verdict, why, Optional.empty(), RecoveryOutcome.Loss.NONE, generation, replicas());
     }
 
     private List<RecoveryOutcome.Replica> replicas() {

@@ -11,12 +11,16 @@ public record RecoveryAnswer(String node, List<RecoveryRow> brokerNames) {
     /// the most complete log, which performs the recovery; it is empty if none was chosen. `isRecovering` is true
     /// if an earlier recovery still lacks some voters. `newestMillis` is the store time of the last message that
     /// this node knows to be acknowledged, or 0.
+    ///
+    /// With `mayLose`, the operator must accept data loss. With `mayLoseIfRelaxed`, messages are lost only if
+    /// `ack-zones = 2` was relaxed while the founder was unreachable.
     public record RecoveryRow(
             String brokerName,
             String verdict,
             String why,
             String founder,
             boolean mayLose,
+            boolean mayLoseIfRelaxed,
             long generation,
             boolean isRecovering,
             long newestMillis,

@@ -95,6 +95,7 @@ record RecoveryRoute(NodeQueries queries, HttpAccess access) {
                 outcome.why(),
                 outcome.founder().map(NodeId::name).orElse(""),
                 outcome.mayLose(),
+                outcome.loss() == RecoveryOutcome.Loss.IF_ZONES_RELAXED,
                 outcome.generation(),
                 isRecovering,
                 newestMillis,

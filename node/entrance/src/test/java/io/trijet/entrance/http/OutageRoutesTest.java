@@ -46,6 +46,7 @@ final class OutageRoutesTest {
         plan.has("/brokerNames/1/verdict", "'possible'");
         plan.has("/brokerNames/1/founder", "'n0'");
         plan.has("/brokerNames/1/mayLose", "true");
+        plan.has("/brokerNames/1/mayLoseIfRelaxed", "false");
         assertThat(plan.at("/brokerNames/1").findValuesAsString("answers")).containsExactly("true", "false", "false");
         node.post("/v1/recovery", "{'brokerNames':['a','z'],'acceptDataLoss':true}")
                 .is(400);
