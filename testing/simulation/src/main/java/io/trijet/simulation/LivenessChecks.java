@@ -3,7 +3,6 @@ package io.trijet.simulation;
 
 import io.trijet.simulation.checker.Violation;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 
 /// Liveness conditions, which must become true within bounded virtual time. A run cannot continue if one does not.
 final class LivenessChecks {
@@ -19,22 +18,12 @@ final class LivenessChecks {
         this.cluster = cluster;
     }
 
+    /// Advances time until the condition holds, or throws `Unmet` on timeout.
     void await(String what, long timeoutNanos, BooleanSupplier holds) {
-        await(what, timeoutNanos, holds, () -> 0);
-    }
-
-    /// Advances time until the condition holds, or throws `Unmet` on timeout. The timeout restarts whenever
-    /// `progress` increases, so `progress` must be bounded.
-    void await(String what, long timeoutNanos, BooleanSupplier holds, LongSupplier progress) {
         var world = cluster.world();
         long endNanos = world.nanos() + timeoutNanos;
         long pauseNanos = MIN_POLL_NANOS;
-        long reached = progress.getAsLong();
         while (!holds.getAsBoolean()) {
-            if (progress.getAsLong() > reached) {
-                reached = progress.getAsLong();
-                endNanos = world.nanos() + timeoutNanos;
-            }
             if (world.nanos() >= endNanos)
                 throw new Unmet(
                         what,

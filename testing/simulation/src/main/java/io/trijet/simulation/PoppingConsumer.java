@@ -7,9 +7,7 @@ import io.trijet.simulation.PopProtocol.Popped;
 import io.trijet.simulation.checker.ClientCall;
 import io.trijet.simulation.checker.ClientHistory;
 import io.trijet.simulation.checker.SendOutcome;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /// A POP consumer. It acknowledges most messages immediately, singly or in batches, some late and some never, and
@@ -25,8 +23,6 @@ final class PoppingConsumer extends SimulatedApplication {
 
     private final PopGroup group;
     private final ClientHistory history;
-    /// The ids of the messages received since `finish`.
-    private final Set<String> received = new HashSet<>();
 
     private boolean isFinishing;
     /// The time of the last pop that ended with anything but an empty result.
@@ -46,10 +42,6 @@ final class PoppingConsumer extends SimulatedApplication {
     void finish() {
         isFinishing = true;
         busyNanos = world.nanos();
-    }
-
-    int distinctMessages() {
-        return received.size();
     }
 
     boolean isDone() {
@@ -139,8 +131,6 @@ final class PoppingConsumer extends SimulatedApplication {
     }
 
     private void count(List<Popped> messages) {
-        if (isFinishing)
-            messages.forEach(each -> received.add(each.given().message().id()));
         situations.met(Situation.POPPED, messages.size());
         situations.met(
                 Situation.POPPED_AGAIN,

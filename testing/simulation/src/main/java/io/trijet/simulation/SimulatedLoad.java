@@ -119,23 +119,15 @@ final class SimulatedLoad {
         awaitIdle("transactions finish", transactions);
         // Leaders scan for pending transactions once a second.
         if (!transactions.isEmpty()) world.runFor(2 * RunPlan.SECOND);
-        boolean isThrottled = plan.faults().contains(Fault.LOW_LIMITS);
-        // If only one decision can wait for an append or a cold read, each round of checks decides one transaction.
-        boolean decidesSlowly = isThrottled || plan.faults().containsAll(List.of(Fault.SMALL_SIZES, Fault.COLD_DISK));
+        var deadlines = new BacklogDeadlines(cluster);
         demands.await(
                 "every transaction is decided",
-                FINISH_NANOS,
-                convergence::nothingIsPending,
-                () -> decidesSlowly ? -convergence.pendingTransactions() : 0);
-
+                deadlines.ofTransactions(convergence.pendingTransactions()),
+                convergence::nothingIsPending);
         pops.finish();
         if (!delayed.isEmpty()) world.runUntil(deliveredNanos);
-        // With room for one append, a filtering group skips only a few messages per second.
         demands.await(
-                "every popped message is done",
-                FINISH_NANOS,
-                pops::areDone,
-                () -> isThrottled ? pops.distinctMessages() : 0);
+                "every popped message is done", deadlines.ofPops(history.sends().count()), pops::areDone);
         pops.awaitDeadLetters();
         long now = world.nanos();
         // The consumers' offsets may include messages that were lost.

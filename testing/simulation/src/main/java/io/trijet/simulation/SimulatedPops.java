@@ -110,11 +110,6 @@ final class SimulatedPops {
                         shard -> !shard.state().deliveriesOf(group.groupName()).isEmpty());
     }
 
-    /// Returns the sum of the distinct messages that each consumer has received since `finish`.
-    long distinctMessages() {
-        return consumers.stream().mapToLong(PoppingConsumer::distinctMessages).sum();
-    }
-
     List<SimulatedApplication> end() {
         var all = new ArrayList<SimulatedApplication>(consumers);
         operator.ifPresent(all::add);

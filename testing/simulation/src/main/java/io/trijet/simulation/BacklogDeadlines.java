@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+import io.trijet.cluster.config.Limit;
+import java.util.Collections;
+
+/// Computes the time in which a repaired cluster must work off a backlog, from its size and the limits that the seed
+/// has drawn. A deadline is fixed before the wait begins, so steady but slow progress fails a seed.
+record BacklogDeadlines(SimulatedCluster cluster) {
+    /// The time that any backlog may take, and all that it may take with the usual limits.
+    private static final long BASE_NANOS = 90 * RunPlan.SECOND;
+
+    /// The number of transaction checks that a leader sends each second even with the smallest sizes.
+    private static final int MIN_CHECKS_PER_SECOND = 16;
+
+    /// A consumer's pause after a busy response.
+    private static final long BACKOFF_NANOS = 200 * RunPlan.MILLI;
+
+    /// The number of pending appends from which the clients of a run no longer displace each other.
+    private static final int AMPLE_APPENDS = 16;
+
+    /// The size of a large record of the simulated load.
+    private static final int RECORD_BYTES = 2048;
+
+    /// Returns the time to decide the transactions. Each round of checks takes a second, and decides only as many as
+    /// there is room for waiting decisions.
+    long ofTransactions(long pendingCount) {
+        long room = smallest("EndTransactionHandler.MAX_WAITING");
+        return BASE_NANOS + pendingCount / Math.min(room, MIN_CHECKS_PER_SECOND) * RunPlan.SECOND;
+    }
+
+    /// Returns the time for POP consumers to receive or skip the messages. While the leader has room for only a few
+    /// appends, each message can cost a busy response.
+    long ofPops(long messageCount) {
+        long room = appendRoom();
+        return BASE_NANOS + (room < AMPLE_APPENDS ? messageCount * BACKOFF_NANOS / room : 0);
+    }
+
+    /// Returns how many records may wait for their commit at once on the most limited node.
+    long appendRoom() {
+        long byBytes = Math.max(1, smallest(Limit.MAX_UNACKNOWLEDGED_BYTES.key()) / RECORD_BYTES);
+        return Math.min(smallest(Limit.MAX_UNACKNOWLEDGED_COUNT.key()), byBytes);
+    }
+
+    private long smallest(String name) {
+        var drawn = cluster.sizes().reduced().get(name);
+        return drawn == null ? Long.MAX_VALUE : Collections.min(drawn.values());
+    }
+}
