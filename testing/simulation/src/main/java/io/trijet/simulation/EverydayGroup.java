@@ -59,8 +59,8 @@ final class EverydayGroup {
     void startProcess() {
         var id = kind.group() + "-" + (char) ('a' + stage.chance.nextInt(26)) + startedCount++;
         var process = switch (kind) {
-            case PUSH_5_5, ORDERED_5_5, LITE_PULL_5_5 -> remoting(id, JavaClientVersion.V5_5);
-            case PUSH_4_9, ORDERED_4_9 -> remoting(id, JavaClientVersion.V4_9);
+            case PUSH_5_5, ORDERED_5_5, LITE_PULL_5_5 -> remoting(id, RemotingLibrary.JAVA_5_5);
+            case PUSH_4_9, ORDERED_4_9 -> remoting(id, RemotingLibrary.JAVA_4_9);
             case GRPC_PUSH, GRPC_ORDERED -> grpc(id, true);
             case GRPC_SIMPLE -> grpc(id, false);
         };
@@ -68,8 +68,8 @@ final class EverydayGroup {
         process.start();
     }
 
-    private ConsumerProcess remoting(String id, JavaClientVersion version) {
-        var client = new JavaRemotingClient(stage.cluster, balancer, id, version);
+    private ConsumerProcess remoting(String id, RemotingLibrary library) {
+        var client = new RemotingInstance(stage.cluster, balancer, id, library);
         client.whenSentAway(node -> whenSentAway.accept(node));
         var settings = ConsumerSettings.defaults(
                 EverydayProducer.TOPIC, EverydayProducer.QUEUES_PER_SHARD, kind == Kind.LITE_PULL_5_5);

@@ -13,14 +13,14 @@ final class EverydayProducer {
     static final int QUEUES_PER_SHARD = 2;
     private static final long RETRY_MILLIS = 200;
 
-    private final JavaRemotingClient client;
+    private final RemotingInstance client;
     private final Situations situations;
     private final BiConsumer<String, QueueId> whenSent;
     private int sentCount;
     private boolean isSending = true;
 
     /// Creates the producer. `whenSent` is called at each message's first attempt.
-    EverydayProducer(JavaRemotingClient client, Situations situations, BiConsumer<String, QueueId> whenSent) {
+    EverydayProducer(RemotingInstance client, Situations situations, BiConsumer<String, QueueId> whenSent) {
         this.client = client;
         this.situations = situations;
         this.whenSent = whenSent;

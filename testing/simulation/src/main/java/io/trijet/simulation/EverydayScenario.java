@@ -51,9 +51,9 @@ final class EverydayScenario {
         groups = Stream.of(EverydayGroup.Kind.values())
                 .map(kind -> new EverydayGroup(stage, balancer, kind, this::report))
                 .toList();
-        var version = stage.any(List.of(JavaClientVersion.values()));
+        var library = stage.any(List.of(RemotingLibrary.values()));
         producer = new EverydayProducer(
-                new JavaRemotingClient(cluster, balancer, "producer", version), cluster.situations(), this::sent);
+                new RemotingInstance(cluster, balancer, "producer", library), cluster.situations(), this::sent);
         actions = new EverydayActions(stage, balancer, producer, groups);
     }
 

@@ -19,9 +19,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// The requests that a `JavaRemotingClient` makes for its consumer, with their timeouts. A callback receives empty if
+/// The requests that a `RemotingInstance` makes for its consumer, with their timeouts. A callback receives empty if
 /// its request fails.
-record GroupRequests(JavaRemotingClient client, String group, ConsumerSettings settings) {
+record GroupRequests(RemotingInstance client, String group, ConsumerSettings settings) {
     private static final long LOCK_TIMEOUT_NANOS = RunPlan.SECOND;
     private static final long OFFSET_TIMEOUT_NANOS = 5 * RunPlan.SECOND;
     private static final long HOLD_MILLIS = 15_000;
@@ -102,7 +102,7 @@ record GroupRequests(JavaRemotingClient client, String group, ConsumerSettings s
     }
 
     private boolean meansNoOffset(Frame response) {
-        return client.version.takesErrorsForNoOffset()
+        return client.library.takesErrorsForNoOffset()
                 ? response.code() != ResponseCode.SUCCESS
                 : response.code() == ResponseCode.QUERY_NOT_FOUND;
     }
@@ -157,7 +157,7 @@ record GroupRequests(JavaRemotingClient client, String group, ConsumerSettings s
 
     /// Returns the fields that name the queue. Early releases of 4.9 send no broker name, so only the port tells it.
     private Fields.Builder fields(QueueId queue) {
-        if (client.version != JavaClientVersion.V4_9) return SimulatedConsumer.queueFields(group, queue);
+        if (client.library != RemotingLibrary.JAVA_4_9) return SimulatedConsumer.queueFields(group, queue);
         return Fields.builder()
                 .add("consumerGroup", group)
                 .add("topic", queue.topic())

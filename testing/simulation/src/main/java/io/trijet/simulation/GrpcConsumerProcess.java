@@ -131,7 +131,7 @@ final class GrpcConsumerProcess implements ConsumerProcess {
             client.cluster.situations().met(Situation.RECEIVE_REPEATED);
             checks.repeatReturned(client.id, lost);
         }
-        if (checks.isOrdered) JavaRemotingClient.inTurn(messages, this::consume, () -> {});
+        if (checks.isOrdered) RemotingInstance.inTurn(messages, this::consume, () -> {});
         else for (var message : messages) consume(message, () -> {});
     }
 

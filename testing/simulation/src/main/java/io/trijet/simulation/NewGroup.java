@@ -116,17 +116,18 @@ final class NewGroup {
     private void start(ConsumerSettings settings) {
         var id = checks.group + "-" + (char) ('a' + stage.chance.nextInt(26)) + processes.size();
         var process = switch (plan.client) {
-            case PUSH_5_5, LITE_PULL -> new RemotingConsumerProcess(java(id, JavaClientVersion.V5_5), checks, settings);
-            case PUSH_4_9 -> new RemotingConsumerProcess(java(id, JavaClientVersion.V4_9), checks, settings);
-            case POP -> new PopConsumerProcess(java(id, JavaClientVersion.V5_5), checks, plan.run.topic(), plan.from);
+            case PUSH_5_5, LITE_PULL ->
+                new RemotingConsumerProcess(java(id, RemotingLibrary.JAVA_5_5), checks, settings);
+            case PUSH_4_9 -> new RemotingConsumerProcess(java(id, RemotingLibrary.JAVA_4_9), checks, settings);
+            case POP -> new PopConsumerProcess(java(id, RemotingLibrary.JAVA_5_5), checks, plan.run.topic(), plan.from);
             case GRPC_PUSH, GRPC_SIMPLE -> grpc(id);
         };
         processes.add(process);
         process.start();
     }
 
-    private JavaRemotingClient java(String id, JavaClientVersion version) {
-        return new JavaRemotingClient(stage.cluster, balancer, id, version);
+    private RemotingInstance java(String id, RemotingLibrary library) {
+        return new RemotingInstance(stage.cluster, balancer, id, library);
     }
 
     private ConsumerProcess grpc(String id) {

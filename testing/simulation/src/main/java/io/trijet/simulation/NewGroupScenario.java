@@ -51,7 +51,7 @@ final class NewGroupScenario {
         balancer =
                 stage.chance.nextInt(4) > 0 ? new SimulatedHaproxy(cluster) : new SimulatedKubernetesService(cluster);
         producer = new RecordedProducer(
-                new JavaRemotingClient(cluster, balancer, "producer", JavaClientVersion.V5_5), cluster.situations());
+                new RemotingInstance(cluster, balancer, "producer", RemotingLibrary.JAVA_5_5), cluster.situations());
     }
 
     void run() {

@@ -16,13 +16,13 @@ final class PopConsumerProcess implements ConsumerProcess {
     private static final long INVISIBLE_MILLIS = 10_000;
     private static final long BACKOFF_MILLIS = 1_000;
 
-    private final JavaRemotingClient client;
+    private final RemotingInstance client;
     private final GroupChecks checks;
     private final String topic;
     private final ConsumeFrom from;
     private final Set<String> polled = new HashSet<>();
 
-    PopConsumerProcess(JavaRemotingClient client, GroupChecks checks, String topic, ConsumeFrom from) {
+    PopConsumerProcess(RemotingInstance client, GroupChecks checks, String topic, ConsumeFrom from) {
         this.client = client;
         this.checks = checks;
         this.topic = topic;

@@ -27,7 +27,7 @@ final class PulledQueue {
 
     final QueueId queue;
     private final GroupRequests requests;
-    private final JavaRemotingClient client;
+    private final RemotingInstance client;
     private final GroupChecks checks;
     private final LongSupplier subscriptionVersion;
     private final ArrayDeque<StoredMessage> cached = new ArrayDeque<>();

@@ -9,7 +9,7 @@ final class RebalanceTimer {
     private static final long INTERVAL_MILLIS = 20_000;
     private static final long MIN_INTERVAL_MILLIS = 1_000;
 
-    private final JavaRemotingClient client;
+    private final RemotingInstance client;
     private final Consumer<Consumer<Boolean>> rebalance;
     private long endedNanos;
     private long timerNumber;
@@ -17,7 +17,7 @@ final class RebalanceTimer {
     private boolean isWoken;
 
     /// Creates the timer. `rebalance` reports at its end whether the client has all of its queues.
-    RebalanceTimer(JavaRemotingClient client, Consumer<Consumer<Boolean>> rebalance) {
+    RebalanceTimer(RemotingInstance client, Consumer<Consumer<Boolean>> rebalance) {
         this.client = client;
         this.rebalance = rebalance;
         endedNanos = client.world.nanos();
@@ -25,7 +25,7 @@ final class RebalanceTimer {
 
     void wakeUp() {
         if (isRunning) isWoken = true;
-        else if (!client.version.pacesRebalances()) runAfter(0);
+        else if (!client.library.pacesRebalances()) runAfter(0);
         else runAfter(Math.max(0, MIN_INTERVAL_MILLIS - (client.world.nanos() - endedNanos) / RunPlan.MILLI));
     }
 
@@ -42,7 +42,7 @@ final class RebalanceTimer {
     private void ended(boolean isBalanced) {
         isRunning = false;
         endedNanos = client.world.nanos();
-        if (isWoken || (!isBalanced && client.version.pacesRebalances())) wakeUp();
+        if (isWoken || (!isBalanced && client.library.pacesRebalances())) wakeUp();
         else runAfter(INTERVAL_MILLIS);
     }
 }

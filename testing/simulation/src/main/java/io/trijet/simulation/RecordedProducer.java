@@ -12,13 +12,13 @@ import java.util.List;
 final class RecordedProducer {
     private static final long RETRY_MILLIS = 200;
 
-    private final JavaRemotingClient client;
+    private final RemotingInstance client;
     private final Situations situations;
     private final List<StartLedger.Sent> acknowledged = new ArrayList<>();
     private int sentCount;
     private boolean isRepeating = true;
 
-    RecordedProducer(JavaRemotingClient client, Situations situations) {
+    RecordedProducer(RemotingInstance client, Situations situations) {
         this.client = client;
         this.situations = situations;
     }

@@ -50,7 +50,7 @@ final class RemotingChannels {
     private final SimulatedCluster cluster;
     private final World world;
     private final NodeId machine;
-    private final JavaClientVersion version;
+    private final RemotingLibrary library;
     private final SimulatedBalancer balancer;
     private final Listener listener;
     private final RandomGenerator chance;
@@ -62,12 +62,12 @@ final class RemotingChannels {
     RemotingChannels(
             SimulatedCluster cluster,
             NodeId machine,
-            JavaClientVersion version,
+            RemotingLibrary library,
             SimulatedBalancer balancer,
             Listener listener) {
         this.cluster = cluster;
         this.machine = machine;
-        this.version = version;
+        this.library = library;
         this.balancer = balancer;
         this.listener = listener;
         world = cluster.world();
@@ -103,7 +103,7 @@ final class RemotingChannels {
             Runnable whenTimedOut,
             Consumer<Optional<Frame>> then) {
         send(channel, request, endNanos, whenTimedOut, response -> {
-            if (!isGoAway(response) || !version.followsGoAway()) {
+            if (!isGoAway(response) || !library.followsGoAway()) {
                 then.accept(response);
                 return;
             }
@@ -197,7 +197,7 @@ final class RemotingChannels {
                     HeaderEncoding.JSON,
                     request.code(),
                     Language.JAVA,
-                    version.code,
+                    library.code,
                     number,
                     flag,
                     null,
@@ -235,7 +235,7 @@ final class RemotingChannels {
         /// Called when the peer has closed the connection. A client that has left it after `GO_AWAY` never notices.
         @Override
         public void closed() {
-            if (version.noticesClose() && current.get(shard) == this) close();
+            if (library.noticesClose() && current.get(shard) == this) close();
             else disconnect();
         }
 

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 /// its group's other members (RocketMQ: `RebalanceImpl`). Owned by the simulator's thread.
 ///
 /// Another thread of the client renews the locks, so a renewal can meet an unlock. The model makes that frequent.
-final class RemotingConsumerProcess implements ConsumerProcess, JavaRemotingClient.PushConsumer {
+final class RemotingConsumerProcess implements ConsumerProcess, RemotingInstance.PushConsumer {
     private static final long FIRST_COMMIT_MILLIS = 10_000;
     private static final long COMMIT_MILLIS = 5_000;
     private static final long RENEWAL_MILLIS = 20_000;
@@ -27,7 +27,7 @@ final class RemotingConsumerProcess implements ConsumerProcess, JavaRemotingClie
     /// How long version 4.9 keeps a queue whose offset the broker has rejected.
     private static final long MOVED_MILLIS = 10_000;
 
-    private final JavaRemotingClient client;
+    private final RemotingInstance client;
     private final GroupChecks checks;
     private final GroupRequests requests;
     private final ConsumerSettings settings;
@@ -41,7 +41,7 @@ final class RemotingConsumerProcess implements ConsumerProcess, JavaRemotingClie
     private OptionalLong stopNanos = OptionalLong.empty();
     private boolean isStopping;
 
-    RemotingConsumerProcess(JavaRemotingClient client, GroupChecks checks, ConsumerSettings settings) {
+    RemotingConsumerProcess(RemotingInstance client, GroupChecks checks, ConsumerSettings settings) {
         this.client = client;
         this.checks = checks;
         requests = new GroupRequests(client, checks.group, settings);
@@ -63,7 +63,7 @@ final class RemotingConsumerProcess implements ConsumerProcess, JavaRemotingClie
         if (checks.isOrdered)
             client.every(
                     RENEWAL_MILLIS,
-                    () -> JavaRemotingClient.inTurn(
+                    () -> RemotingInstance.inTurn(
                             client.shards, (shard, next) -> renew(ownedAt(shard), next), () -> {}));
     }
 
@@ -108,7 +108,7 @@ final class RemotingConsumerProcess implements ConsumerProcess, JavaRemotingClie
     }
 
     private void rebalance(Consumer<Boolean> whenDone) {
-        JavaRemotingClient.inTurn(
+        RemotingInstance.inTurn(
                 topics,
                 (topic, next) -> requests.members(members ->
                         members.ifPresentOrElse(ids -> assign(topic, share(topic, ids), next), next)),
@@ -134,12 +134,12 @@ final class RemotingConsumerProcess implements ConsumerProcess, JavaRemotingClie
                 .toList();
         surplus.forEach(this::giveUp);
         var taken = new ArrayList<PulledQueue>();
-        JavaRemotingClient.inTurn(
+        RemotingInstance.inTurn(
                 share.stream().filter(queue -> !owned.containsKey(queue)).toList(),
                 (queue, next) -> lock(queue, () -> take(queue, taken::add, next), next),
                 () -> {
                     for (var held : taken)
-                        client.after(client.version.pacesRebalances() ? FIRST_PULL_MILLIS : 0, held::pull);
+                        client.after(client.library.pacesRebalances() ? FIRST_PULL_MILLIS : 0, held::pull);
                     if (settings.isLitePull() || (surplus.isEmpty() && taken.isEmpty())) then.run();
                     else announceChange(topic, then);
                 });
@@ -172,7 +172,7 @@ final class RemotingConsumerProcess implements ConsumerProcess, JavaRemotingClie
 
     /// Commits the offset that the broker has proposed, and gives up the queue until the next rebalance.
     private void moved(PulledQueue held) {
-        boolean isPrompt = client.version.rebalancesAtMovedOffset();
+        boolean isPrompt = client.library.rebalancesAtMovedOffset();
         client.after(isPrompt ? 0 : MOVED_MILLIS, () -> {
             if (isStopping || owned.get(held.queue) != held) return;
             giveUp(held);
@@ -228,7 +228,7 @@ final class RemotingConsumerProcess implements ConsumerProcess, JavaRemotingClie
         client.after(millis, () -> {
             isStopping = true;
             owned.values().forEach(PulledQueue::drop);
-            JavaRemotingClient.inTurn(client.shards, this::unlockAll, () -> {
+            RemotingInstance.inTurn(client.shards, this::unlockAll, () -> {
                 owned.values().forEach(PulledQueue::commit);
                 client.shutDown(checks.group);
             });

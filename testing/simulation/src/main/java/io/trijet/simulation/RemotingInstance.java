@@ -21,7 +21,7 @@ import java.util.random.RandomGenerator;
 /// (RocketMQ: `MQClientInstance`). Once it has exited, none of its callbacks runs. Owned by the simulator's thread.
 ///
 /// It polls no routes, because those always name the load balancer.
-final class JavaRemotingClient implements RemotingChannels.Listener {
+final class RemotingInstance implements RemotingChannels.Listener {
     private static final long HEARTBEAT_MILLIS = 30_000;
 
     /// The consumer of a process.
@@ -35,7 +35,7 @@ final class JavaRemotingClient implements RemotingChannels.Listener {
     }
 
     final String id;
-    final JavaClientVersion version;
+    final RemotingLibrary library;
     final World world;
     final RandomGenerator chance;
     final List<String> shards;
@@ -45,13 +45,13 @@ final class JavaRemotingClient implements RemotingChannels.Listener {
     private Consumer<SimulatedMember> whenSentAway = _ -> {};
     private boolean hasExited;
 
-    JavaRemotingClient(SimulatedCluster cluster, SimulatedBalancer balancer, String id, JavaClientVersion version) {
+    RemotingInstance(SimulatedCluster cluster, SimulatedBalancer balancer, String id, RemotingLibrary library) {
         this.id = id;
-        this.version = version;
+        this.library = library;
         world = cluster.world();
         chance = world.random("process " + id);
         shards = cluster.shards();
-        channels = new RemotingChannels(cluster, new NodeId(id), version, balancer, this);
+        channels = new RemotingChannels(cluster, new NodeId(id), library, balancer, this);
     }
 
     void startProducer(String group) {
@@ -114,7 +114,7 @@ final class JavaRemotingClient implements RemotingChannels.Listener {
 
     @Override
     public void connected(String shard) {
-        if (!version.greetsNewConnections()) return;
+        if (!library.greetsNewConnections()) return;
         after(
                 0,
                 () -> channels.call(shard, heartbeat(), response -> {
