@@ -15,6 +15,7 @@ import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.TransferOutcome;
 import io.trijet.replication.mode.ReplicationFactory;
+import io.trijet.shard.log.Indexer;
 import io.trijet.storage.Retention;
 import io.trijet.storage.index.IndexConfig;
 import java.time.Duration;
@@ -118,6 +119,29 @@ final class IndexBacklogTest {
                 .isEqualTo(ResponseCode.SUCCESS);
         assertThat(Duration.ofNanos(cluster.world.nanos() - killedNanos)).isLessThan(Duration.ofSeconds(4));
         assertThat(backlogBytes(behind)).isGreaterThan(SMALL_BACKLOG_BYTES);
+    }
+
+    @Test
+    void a_leader_rejects_sends_while_they_have_outrun_its_indexing() {
+        var alone = new TestCluster(ReplicationMode.SINGLE, 1, IndexBacklogTest::keepingLittle);
+        var node = alone.node(0);
+        node.machine.tuning(tunable ->
+                tunable.equals(Indexer.MAX_BACKLOG_BYTES) ? SMALL_BACKLOG_BYTES : size(tunable, SMALL_BACKLOG_BYTES));
+        alone.start();
+        var client = new TestClient(alone, node);
+        alone.until(() -> leads(node));
+        client.sendMessage("T", "first");
+        node.machine.stepTakes(Duration.ofMillis(50).toNanos());
+
+        for (int sent = 0; sent < SMALL_BACKLOG_BYTES; sent += BODY_BYTES / 2)
+            client.sendMessage("T", 0, "x".repeat(BODY_BYTES), MessageProperties.NONE);
+        alone.until(() -> backlogBytes(node) > SMALL_BACKLOG_BYTES);
+        var response = client.sendMessage("T", "too early");
+
+        assertThat(response.code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+        assertThat(response.remark()).contains("waiting to be indexed");
+        alone.until(() -> backlogBytes(node) == 0);
+        assertThat(client.sendMessage("T", "again").code()).isEqualTo(ResponseCode.SUCCESS);
     }
 
     private void assertLeadsOnlyOnceIndexed(TestCluster.Node node) {

@@ -231,12 +231,15 @@ public final class ShardFixture {
                 cluster,
                 new Housekeeping.Sources(
                         log, indexes.all(), keeper, archive, checkpoints, replication, appender, delayed));
-        writer = new MessageWriter(
-                context, appender, new SendCapacity(pending, housekeeping::rejection, node.meter()), offsets);
         indexer = new Indexer(
                 context,
                 log,
                 new Indexer.Targets(indexes.all(), machine, offsets, appender, housekeeping::deleteBelow));
+        writer = new MessageWriter(
+                context,
+                appender,
+                new SendCapacity(pending, indexer::isOverrun, housekeeping::rejection, node.meter()),
+                offsets);
         checkpointer = new Checkpointer(
                 context, new Checkpointer.Sources(checkpoints, queues, machine, appender, indexer, housekeeping));
         topics = new TopicRetention(

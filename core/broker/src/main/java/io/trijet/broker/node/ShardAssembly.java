@@ -237,7 +237,11 @@ final class ShardAssembly {
                         new DelayedSpace(context, node.cluster().retention(), log, indexes, timers.tally())));
         housekeeping.everySecond(timers::everySecond);
         var nextOffsets = new NextQueueOffsets(queues, context.tuning());
-        var capacity = new SendCapacity(pending, housekeeping::rejection, context.meter());
+        var indexer = new Indexer(
+                context,
+                log,
+                new Indexer.Targets(indexes.all(), machine, nextOffsets, appender, housekeeping::deleteBelow));
+        var capacity = new SendCapacity(pending, indexer::isOverrun, housekeeping::rejection, context.meter());
         var writing = new ShardWriting(appender, pending, new MessageWriter(context, appender, capacity, nextOffsets));
         var storage = new ShardStorage(
                 log,
@@ -269,7 +273,7 @@ final class ShardAssembly {
                         new TrafficMemory(
                                 context.memory(), () -> config.shards().size())));
         indexes.transactions().accountIn(services.state().machine().admission());
-        return parts(services, stored, nextOffsets);
+        return parts(services, stored, indexer);
     }
 
     private ShardState state(
@@ -286,16 +290,12 @@ final class ShardAssembly {
                 forks);
     }
 
-    private ShardParts parts(ShardServices services, Stored stored, NextQueueOffsets nextOffsets) {
+    private ShardParts parts(ShardServices services, Stored stored, Indexer indexer) {
         var indexes = stored.indexes().all();
         var checkpoints = stored.checkpoints();
         var machine = services.state().machine();
         var appender = services.writing().appender();
         var housekeeping = services.storage().housekeeping();
-        var indexer = new Indexer(
-                context,
-                stored.log(),
-                new Indexer.Targets(indexes, machine, nextOffsets, appender, housekeeping::deleteBelow));
         stored.keeper().setTail(new TailStarts(stored.log(), context.tuning()));
         var checkpointer = new Checkpointer(
                 context,

@@ -37,6 +37,9 @@ public final class Indexer {
     /// The number of bytes indexed immediately, without yielding, when the safe end (high watermark) advances.
     private static final Tunable FIRST_STEP_BYTES = new Tunable("Indexer.FIRST_STEP_BYTES", 1 << 18, 64);
 
+    /// The unindexed log at which a leader rejects sends. Its node has offered to give up the leadership long before.
+    public static final Tunable MAX_BACKLOG_BYTES = new Tunable("Indexer.MAX_BACKLOG_BYTES", 256 << 20, 32 << 10);
+
     private static final Tunable STEP_BYTES = new Tunable("Indexer.STEP_BYTES", 1 << 16, 64);
     private static final Tunable READ_AHEAD_BYTES = new Tunable("Indexer.READ_AHEAD_BYTES", 4 << 20, 0);
     /// The sentinel for `stateEnd` which means that the indexer applies no state changes. It is used on the leader,
@@ -60,6 +63,7 @@ public final class Indexer {
     private final Targets targets;
     private final int firstStepBytes;
     private final int stepBytes;
+    private final int maxBacklogBytes;
     /// True if a corrupt record can be repaired from another member, so that indexing waits instead of failing.
     private final boolean isRepairable;
     private final IndexedMessage message;
@@ -82,6 +86,7 @@ public final class Indexer {
     public Indexer(ShardContext context, Log log, Targets targets) {
         stepBytes = context.tuned(STEP_BYTES);
         firstStepBytes = context.tuned(FIRST_STEP_BYTES);
+        maxBacklogBytes = context.tuned(MAX_BACKLOG_BYTES);
         this.context = context;
         this.log = log;
         this.isRepairable = context.config().mode() != ReplicationMode.SINGLE;
@@ -99,6 +104,12 @@ public final class Indexer {
     /// Returns the size of the committed log that remains to be indexed.
     public long backlogBytes() {
         return Math.max(0, safeEnd - walked);
+    }
+
+    /// Returns true while sends must be rejected, because they have outrun indexing. Consumers get only indexed
+    /// messages, and a backlog that has left the page cache is indexed even more slowly.
+    public boolean isOverrun() {
+        return backlogBytes() > maxBacklogBytes;
     }
 
     /// Returns whether all committed records are indexed and, on a new leader, the uncommitted ones have been

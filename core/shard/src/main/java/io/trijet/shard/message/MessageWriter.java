@@ -42,7 +42,7 @@ public final class MessageWriter {
 
     /// Returns a writer to the same log that checks for disk space with `diskRejection`; see `SendCapacity`.
     public MessageWriter withDiskCheck(ShardContext context, LongFunction<@Nullable String> diskRejection) {
-        var capacity = new SendCapacity(room.pending(), diskRejection, room.meter());
+        var capacity = new SendCapacity(room.pending(), room.isIndexOverrun(), diskRejection, room.meter());
         return new MessageWriter(context, appender, capacity, nextOffsets);
     }
 

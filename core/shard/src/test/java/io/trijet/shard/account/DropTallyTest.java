@@ -43,7 +43,7 @@ final class DropTallyTest {
         var state = new BrokerState()
                 .after(new StateChange.Dropped(
                         Optional.of(new StateChange.OffsetsCommitted(offsets)), List.of(), List.of(watermark)));
-        var capacity = new SendCapacity(new PendingAppends(shard.context), _ -> null, shard.node.meter());
+        var capacity = new SendCapacity(new PendingAppends(shard.context), () -> false, _ -> null, shard.node.meter());
         var writer = new MessageWriter(
                 shard.context, shard.appender, capacity, new NextQueueOffsets(queues, Tuning.STANDARD));
         var tally = new DropTally(state, queues, writer, OwedTopics.ALL_STOPPED);
