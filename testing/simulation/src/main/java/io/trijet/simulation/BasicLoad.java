@@ -31,6 +31,11 @@ record BasicLoad(int queues, int producers, int consumers, int maxBodyBytes, lon
         return new BasicLoad(queues, producers, consumers, maxBodyBytes, longer, hasTransactions);
     }
 
+    /// Returns this load with large messages, at a pace that fills a small disk within about 5 s.
+    BasicLoad filling() {
+        return new BasicLoad(queues, producers, consumers, 2048, producers * 2L * RunPlan.MILLI, hasTransactions);
+    }
+
     /// Returns this load with one producer, at most `maxQueues` queues and no transactions.
     BasicLoad reduced(int maxQueues, int consumerCount) {
         return new BasicLoad(Math.min(queues, maxQueues), 1, consumerCount, maxBodyBytes, pauseNanos, false);

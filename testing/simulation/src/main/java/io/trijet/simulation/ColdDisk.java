@@ -5,7 +5,6 @@ import io.trijet.simulation.checker.Violation;
 import io.trijet.world.SimulatedNode;
 import io.trijet.world.SimulatedPageCache;
 import io.trijet.world.World;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -40,13 +39,6 @@ final class ColdDisk {
     void start() {
         cache.coldReadTakes(readNanos);
         evict();
-    }
-
-    /// Gives the machine the fastest cold disk if the run has small sizes; evictions and the check continue. Without
-    /// read-ahead the slowest disk delivers 80 KB/s, less than the producers send, so no node could catch up.
-    static void repair(SimulatedNode machine, Set<Fault> faults) {
-        if (faults.contains(Fault.COLD_DISK) && faults.contains(Fault.SMALL_SIZES))
-            machine.disk().pageCache().coldReadTakes(FASTEST_READ_NANOS);
     }
 
     private void evict() {

@@ -33,7 +33,6 @@ final class DamagedLogs extends FaultSource {
         boolean isAnyWiped = cluster.members().stream().anyMatch(SimulatedMember::wasWiped);
         if (!member.machine().isUp() || isAnyWiped) return;
         injector.markCorrupted(number);
-        member.expectDiskFailure();
         machines.kill(member);
         if (flipBit(member.machine().disk())) met(Situation.ROTTEN_BIT);
     }
@@ -57,10 +56,7 @@ final class DamagedLogs extends FaultSource {
     }
 
     void rotLive(SimulatedMember member) {
-        damage(
-                member,
-                Situation.ROTTEN_BIT_UNDER_A_RUNNING_NODE,
-                (log, segment, position) -> log.rot(segment, position, chance.nextInt(8)));
+        damage(member, Situation.ROTTEN_BIT_UNDER_A_RUNNING_NODE, this::flipBit);
     }
 
     void loseLastWrite(SimulatedMember member) {
@@ -84,22 +80,38 @@ final class DamagedLogs extends FaultSource {
         return kept.computeIfAbsent(kind, _ -> new DamagedKeptFiles(this, world.random("kept files " + kind)));
     }
 
-    /// Corrupts log bytes that the node has already indexed, since a node trusts bytes that it has just written.
-    /// Skips the log while a wiped disk is being rebuilt, because the cluster does not guarantee to survive two
-    /// lost disks.
-    private void damage(SimulatedMember member, Situation situation, Damage damage) {
-        kept(situation).inject(member, (file, offset) -> damage.to(file.directory(), file.name(), offset));
+    /// Returns true if the member's disk may be corrupted now, and marks it. It may not while a wiped disk is being
+    /// rebuilt, because the cluster does not guarantee to survive two lost disks.
+    private boolean tryCorrupt(SimulatedMember member) {
         int number = cluster.members().indexOf(member);
         boolean isFilling = cluster.members().stream().anyMatch(SimulatedMember::wasWiped) && !cluster.isHealthy();
-        if (!injector.mayCorrupt(number) || isFilling || !member.isServing()) return;
+        if (!injector.mayCorrupt(number) || isFilling || !member.isServing()) return false;
         injector.markCorrupted(number);
+        return true;
+    }
+
+    /// Flips a bit in a record that the member has fsynced but not indexed, as soon as there is one.
+    void rotUnindexed(SimulatedMember member) {
+        if (!tryCorrupt(member)) return;
+        for (int shard = 0; shard < cluster.shards().size(); shard++)
+            new NewestRecords(member, shard, this::flipBit, false).watch(MAX_POLLS);
+    }
+
+    private void flipBit(SimulatedDisk log, String segment, long position) {
+        log.rot(segment, position, chance.nextInt(8));
+    }
+
+    /// Corrupts a kept file, and log bytes that the node has already indexed or has just fsynced.
+    private void damage(SimulatedMember member, Situation situation, Damage damage) {
+        kept(situation).inject(member, (file, offset) -> damage.to(file.directory(), file.name(), offset));
+        if (!tryCorrupt(member)) return;
         var names = cluster.shards();
         int shardNumber = chance.nextInt(names.size());
         var shard = SimulatedCluster.shard(member, names.get(shardNumber));
         if (shard.isEmpty()) return;
         // The other kinds can leave zeros, as if the sector had never been written.
         if (situation != Situation.SECTOR_STALE && situation != Situation.WRITE_MISDIRECTED && newest.nextInt(3) == 0) {
-            new NewestRecords(member, shardNumber, damage).watch(MAX_POLLS);
+            new NewestRecords(member, shardNumber, damage, true).watch(MAX_POLLS);
             return;
         }
         long start = shard.get().replication().start();
@@ -119,23 +131,25 @@ final class DamagedLogs extends FaultSource {
             if (isOver() || !isSame || !isThere) return;
             var log = member.machine().disk().directory("group-" + shardNumber).directory("log");
             if (!log.exists(name)) return;
-            member.expectDiskFailure();
             damage.to(log, name, position - segment);
             met(situation);
         });
     }
 
-    /// Cuts the power and corrupts a record that was just fsynced, usually above the durable mark on disk.
+    /// Corrupts a record that was just fsynced, usually above the durable mark on disk: in a power cut, or else before
+    /// the running node has indexed it.
     private final class NewestRecords {
         private final SimulatedMember member;
         private final int shardNumber;
         private final Damage damage;
+        private final boolean cutsPower;
         private final int process;
 
         /// The persisted ends of the log observed so far, in ascending order.
         private final List<Long> ends = new ArrayList<>();
 
-        NewestRecords(SimulatedMember member, int shardNumber, Damage damage) {
+        NewestRecords(SimulatedMember member, int shardNumber, Damage damage, boolean cutsPower) {
+            this.cutsPower = cutsPower;
             this.member = member;
             this.shardNumber = shardNumber;
             this.damage = damage;
@@ -145,10 +159,12 @@ final class DamagedLogs extends FaultSource {
         void watch(int pollsLeft) {
             boolean isSame = member.isServing() && member.machine().processes() == process;
             if (isOver() || !isSame || pollsLeft == 0) return;
-            var shard = SimulatedCluster.shard(member, cluster.shards().get(shardNumber));
+            var shard = member.replicas().positions(cluster.shards().get(shardNumber));
             if (shard.isEmpty()) return;
-            long end = shard.get().replication().persistedEnd();
-            if (!ends.isEmpty() && end < ends.getLast()) return;
+            long end = shard.get().persistedEnd();
+            if (!ends.isEmpty() && end < ends.getLast() && cutsPower) return;
+            if (!cutsPower)
+                ends.removeIf(seen -> seen > end || seen < shard.get().indexedEnd());
             if (ends.isEmpty() || end > ends.getLast()) ends.add(end);
             // Spare the last record, because an increase of its length field can go undetected.
             if (ends.size() == 3) inject(newest.nextLong(ends.get(0), ends.get(1)));
@@ -159,11 +175,10 @@ final class DamagedLogs extends FaultSource {
             long segment = position - position % cluster.plan().segmentBytes();
             var name = String.format("%020d", segment);
             var log = member.machine().disk().directory("group-" + shardNumber).directory("log");
-            machines.cutPower(member);
+            if (cutsPower) machines.cutPower(member);
             if (!log.exists(name) || log.bytes(name).length <= position - segment) return;
-            member.expectDiskFailure();
             damage.to(log, name, position - segment);
-            met(Situation.DAMAGED_IN_A_POWER_CUT);
+            met(cutsPower ? Situation.DAMAGED_IN_A_POWER_CUT : Situation.DAMAGED_BEFORE_INDEXING);
         }
     }
 }

@@ -15,22 +15,23 @@ final class DiskFailures extends FaultSource {
     void failFsyncs(SimulatedMember member) {
         met(Situation.FORCE_FAILED);
         injector.diskWasBroken();
-        member.expectDiskFailure();
+        member.expectedExits().deviceFails();
         member.machine().disk().faults().failFsyncs(_ -> true, 1 + chance.nextInt(2));
     }
 
     void failWrites(SimulatedMember member) {
         met(Situation.WRITE_FAILED);
         injector.diskWasBroken();
-        member.expectDiskFailure();
+        member.expectedExits().deviceFails();
         member.machine().disk().faults().failWrites(_ -> true, 1);
     }
 
+    /// Fills the disk with other files for a while, half of the time to the last byte.
     void fill(SimulatedMember member) {
         met(Situation.DISK_FULL);
         injector.diskWasBroken();
-        member.expectDiskFailure();
-        member.machine().disk().limitFreeSpace(chance.nextLong(64 * 1024));
+        member.expectedExits().diskFills();
+        member.machine().disk().limitFreeSpace(Math.max(0, chance.nextLong(-64 * 1024, 64 * 1024)));
         world.after(upTo(5_000), () -> member.machine().disk().restoreFreeSpace());
     }
 
@@ -52,6 +53,16 @@ final class DiskFailures extends FaultSource {
             world.after(POLL_NANOS, () -> wipe(member));
             return;
         }
+        replaceDisk(member);
+    }
+
+    /// Wipes the member now or never. It may be behind itself, as long as the others are not.
+    void wipeIfOthersAreHealthy(SimulatedMember member) {
+        if (!injector.isAnyCorrupted() && !injector.isAnyRolledBack() && cluster.isHealthyWithout(member))
+            replaceDisk(member);
+    }
+
+    private void replaceDisk(SimulatedMember member) {
         met(Situation.DISK_WIPED);
         machines.kill(member);
         member.wipe();

@@ -100,9 +100,13 @@ enum Fault {
     LOOPS,
     /// Uncached reads are slow, and the page cache is evicted again and again (`ColdDisk`).
     COLD_DISK,
-    /// Each step of a node's long work, such as indexing, takes 0.25 to 4 ms until the faults end. With small
-    /// steps, a short log then takes as long as a large one.
-    SLOW_STEPS,
+    /// Work takes long until the faults end: each step of a long task, and each byte that a node reads, writes or
+    /// sends. A short log then takes as long as a large one (`SlowMachines`).
+    SLOW_WORK,
+    /// Faults also strike at the moment when a snapshot, a repair, an election or the like begins (`AimedFaults`).
+    AIMED,
+    /// The disks are so small that the log fills them, and only early deletion frees them (`SmallDisks`).
+    SMALL_DISKS,
     /// A producer has more than a thousand sends in flight at once.
     BURST,
     /// The nodes have small heaps of different sizes, and clients fill the shares of their memory budgets.
@@ -144,8 +148,7 @@ enum Fault {
     KILL_CONSUMER,
     /// Two clusters with mirrors between them, and applications that switch over and back (`MirrorRun`).
     MIRROR,
-    /// An option, never drawn at random: the run has only the requested kinds of faults, and each occurs more
-    /// often.
+    /// The run has few kinds of faults, and each occurs more often. With `--with`, it has only the requested ones.
     FOCUSED,
     /// An option, never drawn at random: the run has transactions, delayed messages and POP consumers, even with a
     /// light load.
@@ -217,9 +220,11 @@ enum Fault {
                     DEPLOY_CONSUMER,
                     KILL_CONSUMER -> mode == ReplicationMode.RAFT && keepsPages;
             case POWER_CUT, BLACKOUT, CRASH_IN_CALL, FORCE_ERROR, WRITE_ERROR, DISK_FULL -> keepsPages;
+            // Other modes have no bound on a diverged tail. If it fills a disk, an operator must make room to save it.
+            case SMALL_DISKS -> (mode == ReplicationMode.RAFT || mode == ReplicationMode.SINGLE) && keepsPages;
             case FAILING_CONSUMERS, FLOOD, DAYS, DRILLS, APPLICATIONS ->
                 (mode == ReplicationMode.RAFT || mode == ReplicationMode.SINGLE) && flush == FlushMode.SYNC;
-            case SLOW, SLOW_STEPS, LASTING_CUT -> mode == ReplicationMode.RAFT;
+            case SLOW, SLOW_WORK, LASTING_CUT -> mode == ReplicationMode.RAFT;
             case CUT, ISOLATE, RESET, STAY_AWAY, OLD_CONFIG, PROMOTE -> mode != ReplicationMode.SINGLE;
             case KILL,
                     LEAVE,
@@ -239,6 +244,7 @@ enum Fault {
                     BACKUP,
                     SECOND_CLUSTER,
                     BURST,
+                    AIMED,
                     SMALL_HEAPS,
                     GREEDY_CLIENTS,
                     OTHER_CLIENTS,

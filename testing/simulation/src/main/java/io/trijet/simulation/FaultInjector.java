@@ -26,6 +26,7 @@ final class FaultInjector {
 
     void start() {
         for (var fault : cluster.plan().faults()) new FaultSchedule(fault, this, cluster).start();
+        if (cluster.plan().faults().contains(Fault.AIMED)) new AimedFaults(this, cluster).start();
     }
 
     SimulatedOperator operator() {
@@ -85,6 +86,7 @@ final class FaultInjector {
 
     void markCorrupted(int number) {
         corruptedMember = number;
+        cluster.members().get(number).expectedExits().logIsDamaged();
     }
 
     boolean isAnyCorrupted() {
@@ -99,8 +101,7 @@ final class FaultInjector {
         for (var member : cluster.members()) {
             member.machine().disk().faults().clear();
             member.machine().disk().restoreFreeSpace();
-            ColdDisk.repair(member.machine(), cluster.plan().faults());
-            member.machine().stepTakes(0);
+            SlowMachines.restoreWork(member, cluster);
             member.machine().resume();
             member.release();
             member.start();

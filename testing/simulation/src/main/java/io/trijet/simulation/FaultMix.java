@@ -7,28 +7,37 @@ import io.trijet.world.World;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// Chooses the kinds of faults and workloads of a seed: draws each with its own odds, applies the options, and removes
 /// the kinds that cannot be combined.
+///
+/// Most general runs of the default mix are *swarm* runs: they have only a few kinds of faults, which strike more
+/// often.
+/// With all kinds at once, a cluster is seldom healthy enough for the slower ones, and one fault hides another.
 final class FaultMix {
     private static final int USUAL_PERCENT = 67;
+
+    /// The odds of each kind of fault in a general run of the default mix. A seed draws one of these.
+    private static final List<Integer> SWARM_PERCENTS = List.of(8, 12, 20, 30, USUAL_PERCENT);
+
+    /// The odds of a kind that can be aimed, at least, if the run has `AIMED`.
+    private static final int AIMED_PERCENT = 35;
+
+    private static final int GROWING_PERCENT = 75;
 
     /// The percentage of eligible seeds that draw each kind of fault, where it differs from `USUAL_PERCENT`.
     private static final Map<Fault, Integer> PERCENT = Map.ofEntries(
             Map.entry(Fault.ADD_SHARD, 22),
+            Map.entry(Fault.AIMED, 67),
             Map.entry(Fault.ALL_CLIENTS, 0),
-            Map.entry(Fault.APPLICATIONS, 25),
             Map.entry(Fault.BACKUP, 33),
             Map.entry(Fault.BURST, 17),
             Map.entry(Fault.CHANGE_VOTERS, 33),
             Map.entry(Fault.COLD_DISK, 50),
-            Map.entry(Fault.DAYS, 7),
-            Map.entry(Fault.DRILLS, 10),
             Map.entry(Fault.EDIT_SETTINGS, 33),
-            Map.entry(Fault.EVERYDAY, 15),
             Map.entry(Fault.FAILING_CONSUMERS, 25),
-            Map.entry(Fault.FLOOD, 12),
             Map.entry(Fault.FOCUSED, 0),
             Map.entry(Fault.GREEDY_CLIENTS, 25),
             Map.entry(Fault.LASTING_CUT, 25),
@@ -36,14 +45,12 @@ final class FaultMix {
             Map.entry(Fault.LOOPS, 33),
             Map.entry(Fault.LOST_MAJORITY, 13),
             Map.entry(Fault.LOW_LIMITS, 25),
-            Map.entry(Fault.MIRROR, 15),
-            Map.entry(Fault.NEW_GROUPS, 15),
             Map.entry(Fault.OPERATORS, 50),
             Map.entry(Fault.OTHER_CLIENTS, 40),
             Map.entry(Fault.OTHER_FILES, 33),
-            Map.entry(Fault.PARTIAL_PARTITION, 20),
             Map.entry(Fault.SECOND_CLUSTER, 33),
-            Map.entry(Fault.SLOW_STEPS, 25),
+            Map.entry(Fault.SLOW_WORK, 25),
+            Map.entry(Fault.SMALL_DISKS, 25),
             Map.entry(Fault.SMALL_HEAPS, 17),
             Map.entry(Fault.UPGRADE, 33),
             Map.entry(Fault.VERSION_5, 33),
@@ -51,24 +58,18 @@ final class FaultMix {
 
     /// The kinds that are not drawn with `--with`, because they would displace, starve or slow the requested ones.
     private static final Set<Fault> DOMINANT = Set.of(
-            Fault.APPLICATIONS,
+            Fault.AIMED,
             Fault.BURST,
             Fault.COLD_DISK,
-            Fault.DAYS,
-            Fault.DRILLS,
-            Fault.EVERYDAY,
             Fault.FAILING_CONSUMERS,
-            Fault.FLOOD,
             Fault.GREEDY_CLIENTS,
             Fault.LASTING_CUT,
             Fault.LOST_MAJORITY,
             Fault.LOW_LIMITS,
-            Fault.MIRROR,
-            Fault.NEW_GROUPS,
             Fault.OPERATORS,
             Fault.OTHER_CLIENTS,
-            Fault.PARTIAL_PARTITION,
-            Fault.SLOW_STEPS,
+            Fault.SLOW_WORK,
+            Fault.SMALL_DISKS,
             Fault.SMALL_HEAPS);
 
     /// The expensive kinds, which are not drawn together with `LIGHT_LOAD`.
@@ -81,18 +82,32 @@ final class FaultMix {
             Fault.UPGRADE,
             Fault.VERSION_5);
 
-    private FaultMix() {}
+    private final World world;
+    private final Optional<RunKind> kind;
+    private final RunOptions options;
+    private final int usualPercent;
+
+    /// `kind` is empty if the options request faults.
+    FaultMix(World world, Optional<RunKind> kind, RunOptions options) {
+        this.world = world;
+        this.kind = kind;
+        this.options = options;
+        boolean isGeneral = kind.filter(drawn -> drawn.workload().isEmpty()).isPresent();
+        usualPercent =
+                isGeneral ? SWARM_PERCENTS.get(world.random("swarm").nextInt(SWARM_PERCENTS.size())) : USUAL_PERCENT;
+    }
 
     /// Chooses the faults of a seed. `isRetentionShort` is true if retention deletes within seconds.
-    static Set<Fault> draw(
-            World world, ReplicationMode mode, FlushMode flush, boolean isRetentionShort, RunOptions options) {
+    Set<Fault> draw(ReplicationMode mode, FlushMode flush, boolean isRetentionShort) {
         var chosen = EnumSet.noneOf(Fault.class);
-        for (var fault : Fault.values()) if (isDrawn(world, fault)) chosen.add(fault);
-        if (!isRetentionShort) chosen.removeIf(fault -> fault == Fault.STAY_AWAY || fault.variesRetention());
+        for (var fault : Fault.values()) if (isDrawn(fault)) chosen.add(fault);
+        if (usualPercent < USUAL_PERCENT) chosen.add(Fault.FOCUSED);
+        if (!isRetentionShort)
+            chosen.removeIf(fault -> fault == Fault.STAY_AWAY || fault == Fault.SMALL_DISKS || fault.variesRetention());
         // A disk is rolled back only while no other is corrupt, and nearly every seed would draw some corruption.
         if (world.random("sound disks").nextInt(4) == 0)
             chosen.removeIf(fault -> fault == Fault.ROT || fault.isLatent());
-        apply(options, chosen);
+        applyOptions(chosen);
         chosen.removeIf(fault -> !fault.fits(mode, flush));
         removeConflicts(chosen);
         // Most checks of version 5 clients need to know when a message is visible again.
@@ -105,11 +120,22 @@ final class FaultMix {
 
     /// Returns true if the seed draws the fault. Each kind has its own random generator, so adding or removing one
     /// does not affect the others.
-    private static boolean isDrawn(World world, Fault fault) {
-        return world.random("is there " + fault).nextInt(100) < PERCENT.getOrDefault(fault, USUAL_PERCENT);
+    private boolean isDrawn(Fault fault) {
+        return world.random("is there " + fault).nextInt(100) < percent(fault);
     }
 
-    private static void apply(RunOptions options, Set<Fault> chosen) {
+    private int percent(Fault fault) {
+        if (fault == Fault.MIRROR || ScenarioRun.SCENARIOS.contains(fault))
+            return kind.filter(drawn -> drawn.workload().contains(fault)).isPresent() ? 100 : 0;
+        if (fault == Fault.CHANGE_VOTERS && kind.isPresent())
+            return kind.get() == RunKind.OTHER_RAFT ? GROWING_PERCENT : 0;
+        if (PERCENT.containsKey(fault)) return PERCENT.get(fault);
+        if (AimedFaults.KINDS.contains(fault) && isDrawn(Fault.AIMED)) return Math.max(usualPercent, AIMED_PERCENT);
+        // These two are settings rather than faults.
+        return fault == Fault.SMALL_SIZES || fault == Fault.USERS ? USUAL_PERCENT : usualPercent;
+    }
+
+    private void applyOptions(Set<Fault> chosen) {
         if (options.with().contains(Fault.FOCUSED)) chosen.clear();
         if (!options.with().isEmpty()) chosen.removeAll(DOMINANT);
         if (options.with().contains(Fault.LIGHT_LOAD)) chosen.removeAll(COSTLY);
@@ -126,6 +152,7 @@ final class FaultMix {
         ScenarioRun.scenario(chosen).map(ScenarioRun::faultsOf).ifPresent(chosen::retainAll);
         if (!EverydayScenario.hasItsCluster(chosen))
             chosen.removeAll(Set.of(Fault.DEPLOY_CONSUMER, Fault.KILL_CONSUMER));
+        if (chosen.contains(Fault.SMALL_DISKS)) chosen.removeAll(SmallDisks.CONFLICTS);
         if (chosen.contains(Fault.UPGRADE)) chosen.removeIf(Fault::needsNewVersion);
         if (chosen.contains(Fault.LOST_MAJORITY)) chosen.removeIf(Fault::needsMajority);
         if (!chosen.contains(Fault.VERSION_5) && !chosen.contains(Fault.DRILLS)) chosen.remove(Fault.USERS);

@@ -56,7 +56,7 @@ final class FaultSchedule extends FaultSource {
             case CRASH_IN_CALL -> machines.crashInCall(member);
             case PAUSE -> machines.pause(member);
             case SLOW -> new SlowMachines(this).inject(member);
-            case SLOW_STEPS -> member.machine().stepTakes(250_000L << chance.nextInt(5));
+            case SLOW_WORK -> new SlowMachines(this).slowDownWork(member);
             case ZONES -> network.isolateZone(cluster.zones().of(member.id()));
             case STARVE -> machines.starve(member);
             case LOOPS -> machines.stallLoops(member);
@@ -98,6 +98,8 @@ final class FaultSchedule extends FaultSource {
                     USERS,
                     LOST_MAJORITY,
                     BURST,
+                    AIMED,
+                    SMALL_DISKS,
                     SMALL_HEAPS,
                     GREEDY_CLIENTS,
                     OTHER_CLIENTS,

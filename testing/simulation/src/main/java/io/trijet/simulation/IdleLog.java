@@ -38,6 +38,7 @@ final class IdleLog {
     void check(EntitlementWatcher entitlement) {
         if (!plan.keeping().isShort()
                 || plan.isLight()
+                || plan.faults().contains(Fault.SMALL_DISKS)
                 || cluster.world().random("idle log").nextInt(3) > 0) return;
         for (var member : cluster.members()) {
             member.release();

@@ -128,8 +128,22 @@ final class MachineFailures extends FaultSource {
 
     void crashInCall(SimulatedMember member) {
         boolean isPower = chance.nextBoolean();
-        member.machine().disk().faults().crashAtCall(chance.nextInt(60), () -> {
+        crashInCall(member, chance.nextInt(60), isPower);
+    }
+
+    /// Ends the process in one of its next changes to the disk, of which 0 is the first.
+    void crashInCall(SimulatedMember member, int call) {
+        crashInCall(member, call, chance.nextInt(3) == 0);
+    }
+
+    void cutPowerInCall(SimulatedMember member, int call) {
+        crashInCall(member, call, true);
+    }
+
+    private void crashInCall(SimulatedMember member, int call, boolean isPower) {
+        member.machine().disk().faults().crashAtCall(call, () -> {
             met(Situation.CRASHED_IN_CALL);
+            if (!isPower) member.crashesInCall();
             if (isPower) cutPower(member);
             else kill(member);
         });

@@ -104,13 +104,15 @@ record RetentionPlan(Retention.Limits limits, long forReplicasBytes, boolean isS
         return Math.max(0, keepNanos - (areClocksMoved(plan) ? RunPlan.SECOND : 0));
     }
 
-    /// Returns what the checks allow retention to delete under this plan. A full disk allows nothing extra, because
-    /// only other programs' files fill a simulated disk.
+    /// Returns what the checks allow retention to delete under this plan. Other programs' files that fill a
+    /// disk allow nothing extra; a log that fills it may be deleted at any age.
     Allowance allowance(RunPlan plan) {
         return new Allowance(
                 plan.segmentBytes(),
                 limits.maxBytes(),
-                minDeletableAge(plan, limits.keep().toNanos()),
+                plan.faults().contains(Fault.SMALL_DISKS)
+                        ? 0
+                        : minDeletableAge(plan, limits.keep().toNanos()),
                 isTopicKept() ? topicKibibytes << 10 : 0);
     }
 }

@@ -7,6 +7,7 @@ import io.trijet.replication.ReplicationMode;
 import io.trijet.world.World;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
@@ -82,31 +83,38 @@ record RunPlan(
     /// Draws the plan from the seed, then applies the overrides in `choice`.
     static RunPlan draw(World world, RunOptions choice) {
         var chance = world.random("plan");
-        var chosen = choice.mode().orElse(mode(chance));
+        var kinds = world.random("kind of run");
+        var kind = Optional.of(RunKind.draw(kinds, choice.mode()))
+                .filter(_ -> choice.with().isEmpty());
+        boolean isDefault = kind.equals(Optional.of(RunKind.DEFAULT_CLUSTER));
+        var chosen = choice.mode().orElse(kind.map(drawn -> drawn.mode(kinds)).orElse(mode(chance)));
         int usualNodes = nodes(chosen, chance);
-        boolean mayNotFsync = choice.with().stream().allMatch(fault -> fault.fits(chosen, FlushMode.ASYNC));
+        boolean mayNotFsync = kind.map(RunKind::allowsAsyncFlush)
+                .orElse(choice.with().stream().allMatch(fault -> fault.fits(chosen, FlushMode.ASYNC)));
         var flush = chance.nextInt(6) == 0 && mayNotFsync ? FlushMode.ASYNC : FlushMode.SYNC;
         var keeping = world.random("keeping");
         // A second cluster interacts with the first only through the shared archive.
         boolean needsArchive = choice.with().contains(Fault.SECOND_CLUSTER);
         boolean isShort =
                 keeping.nextInt(3) > 0 || needsArchive || choice.with().stream().anyMatch(Fault::variesRetention);
-        var faults = FaultMix.draw(world, chosen, flush, isShort, choice);
+        var faults = new FaultMix(world, kind, choice).draw(chosen, flush, isShort);
         boolean isSmall = usualNodes < 5 && !faults.contains(Fault.CHANGE_VOTERS);
-        int nodes = choice.nodes().orElseGet(() -> isSmall ? usualNodes : largerCluster(world));
+        int nodes = choice.nodes().orElseGet(() -> isDefault ? 3 : isSmall ? usualNodes : largerCluster(world));
+        int shards = isDefault ? 3 : shards(world, faults);
         if (nodes > NodeConfig.MAX_INITIAL_MEMBERS) grow(faults);
         int size = chance.nextInt(3);
         long segmentBytes = isShort ? MIN_SHORT_SEGMENT << (size % 2) : (2 * MIN_SHORT_SEGMENT) << size;
         var retention = RetentionPlan.draw(keeping, isShort, segmentBytes);
         if (needsArchive && !retention.isTopicKept()) retention = retention.keepingTopic(RetentionPlan.ALL);
+        var load = BasicLoad.draw(world.random("load plan"), isShort, choice);
         var plan = new RunPlan(
                 chosen,
                 flush,
                 nodes,
-                chosen == ReplicationMode.RAFT ? shards(world, faults) : 1,
+                chosen == ReplicationMode.RAFT ? shards : 1,
                 segmentBytes,
                 keeping(retention, faults, world),
-                BasicLoad.draw(world.random("load plan"), isShort, choice),
+                faults.contains(Fault.SMALL_DISKS) ? load.filling() : load,
                 FaultIntensity.draw(world.random("intensity"), choice.faultNanos()),
                 faults,
                 choice.onlySizes());
@@ -212,8 +220,8 @@ record RunPlan(
                 onlySizes);
     }
 
-    /// Draws the replication mode. Half of the seeds use `raft`, the only mode with growth, zones and version 5
-    /// clients.
+    /// Draws the replication mode of a run with requested faults. Half of them use `raft`, the only mode with growth,
+    /// zones and version 5 clients.
     private static ReplicationMode mode(RandomGenerator chance) {
         return switch (chance.nextInt(6)) {
             case 0 -> ReplicationMode.SINGLE;
@@ -224,6 +232,7 @@ record RunPlan(
     }
 
     private static RetentionPlan keeping(RetentionPlan drawn, Set<Fault> faults, World world) {
+        if (faults.contains(Fault.SMALL_DISKS)) return SmallDisks.retention(drawn, world, faults);
         // Version 0.1.0 has no per-topic retention.
         if (faults.contains(Fault.UPGRADE)) return drawn.keepingTopic(0);
         // Messages that version 5 consumers have yet to receive must not be deleted.

@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -94,6 +95,7 @@ final class SimulatedCluster {
             machine.disk().fsyncTakes(20_000L << clocks.nextInt(4), 200_000L << clocks.nextInt(5));
             machine.disk().readTakes(readNanosPerKib);
             if (plan.faults().contains(Fault.COLD_DISK)) new ColdDisk(world, machine, situations, violated).start();
+            if (plan.faults().contains(Fault.SMALL_DISKS)) machine.disk().capacity(SmallDisks.capacityBytes(world, id));
             machine.tuning(sizes.tuning(id));
             machine.laneCapacity((int) sizes.limit(id, "lane-limit", 16, SimulatedLane.DEFAULT_CAPACITY));
             if (plan.faults().contains(Fault.LOOPS))
@@ -270,8 +272,19 @@ final class SimulatedCluster {
 
     /// Returns true if all members are serving, and each leader reports that all others vote and have caught up.
     boolean isHealthy() {
-        return members.stream().allMatch(member -> member.isAbsent() || member.isServing())
-                && bootstrappedShards().stream().allMatch(this::isHealthy);
+        return areHealthy(_ -> true);
+    }
+
+    /// Returns true if the cluster is healthy, whatever the state of this member.
+    boolean isHealthyWithout(SimulatedMember member) {
+        return areHealthy(node -> !node.equals(member.id()));
+    }
+
+    private boolean areHealthy(Predicate<NodeId> counts) {
+        var counted =
+                members.stream().filter(member -> counts.test(member.id())).toList();
+        return counted.stream().allMatch(member -> member.isAbsent() || member.isServing())
+                && bootstrappedShards().stream().allMatch(shard -> areHealthy(shard, counted, counts));
     }
 
     /// Returns the shards that have been bootstrapped, so that a node may have voted in them.
@@ -283,11 +296,11 @@ final class SimulatedCluster {
         return areAll ? shards() : initialShards();
     }
 
-    private boolean isHealthy(String shard) {
+    private boolean areHealthy(String shard, List<SimulatedMember> counted, Predicate<NodeId> counts) {
         var led = leader(shard).flatMap(member -> shard(member, shard)).map(NodeView.ShardView::replication);
         return led.isPresent()
-                && members.stream().noneMatch(member -> isLearner(member, led.get()))
-                && led.get().replicas().stream().allMatch(replica -> replica.inSync());
+                && counted.stream().noneMatch(member -> isLearner(member, led.get()))
+                && led.get().replicas().stream().allMatch(replica -> replica.inSync() || !counts.test(replica.node()));
     }
 
     /// Returns true if the member should be a voter but is still a learner. Uses both views, because the leader's

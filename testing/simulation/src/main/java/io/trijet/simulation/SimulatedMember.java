@@ -46,6 +46,7 @@ final class SimulatedMember {
     private final World world;
     private final SimulatedNode machine;
     private final RandomGenerator opening;
+    private final ExpectedExits expectedExits = new ExpectedExits();
     private final Supplier<NodeConfig> configured;
     private NodeConfig config;
     private final BiConsumer<SimulatedMember, Throwable> whenEnded;
@@ -60,7 +61,7 @@ final class SimulatedMember {
     private boolean isShut;
     private boolean isCutOff;
     private long downUntilNanos;
-    private boolean hasBadDisk;
+    private int crashedProcess = -1;
     private boolean isFormatDue;
     private boolean wasWiped;
     private boolean isOld;
@@ -412,24 +413,28 @@ final class SimulatedMember {
         return !isReleased();
     }
 
-    /// Records that a disk fault was injected, so that an exit caused by an I/O error is not a violation.
-    void expectDiskFailure() {
-        hasBadDisk = true;
+    /// Records that the running process is killed in the middle of a disk call.
+    void crashesInCall() {
+        crashedProcess = machine.processes();
+    }
+
+    /// Returns true while the next process after such a crash opens its data.
+    boolean isRecoveringFromCrashInCall() {
+        return broker.isEmpty() && machine.processes() == crashedProcess + 1;
+    }
+
+    ExpectedExits expectedExits() {
+        return expectedExits;
     }
 
     boolean isExpectedFailure(Throwable why) {
-        return why instanceof NodeDied || (hasBadDisk && isAboutDisk(why)) || wasRemoved(why);
+        return why instanceof NodeDied || expectedExits.includes(why, broker.isEmpty()) || wasRemoved(why);
     }
 
     /// Returns true if the process failed because it was restarted after its removal from the cluster.
     private static boolean wasRemoved(Throwable why) {
         var cause = why.getCause();
         return cause != null && String.valueOf(cause.getMessage()).contains(REMOVED);
-    }
-
-    private static boolean isAboutDisk(Throwable why) {
-        for (var cause = why; cause != null; cause = cause.getCause()) if (cause instanceof IOException) return true;
-        return false;
     }
 
     /// Returns true if the node reports its removal from the cluster, in a warning or by failing to start.

@@ -22,6 +22,7 @@ final class SimulatedOperator {
     private long leaderlessSinceNanos = -1;
     private boolean isAsking;
     private int rejections;
+    private boolean mayAcceptLoss;
     private boolean hasAcceptedLoss;
     private boolean hasPromoted;
 
@@ -29,6 +30,7 @@ final class SimulatedOperator {
         this.cluster = cluster;
         world = cluster.world();
         chance = world.random("operator");
+        mayAcceptLoss = cluster.plan().intensity().mayLoseData();
     }
 
     void start() {
@@ -39,6 +41,11 @@ final class SimulatedOperator {
 
     boolean hasAcceptedLoss() {
         return hasAcceptedLoss;
+    }
+
+    /// Makes the operator accept a possible loss if promotions are rejected, as `recovery.md` says for this case.
+    void twoLogsAreIncomplete() {
+        mayAcceptLoss = true;
     }
 
     boolean hasPromoted() {
@@ -88,7 +95,7 @@ final class SimulatedOperator {
     }
 
     private void promote(SimulatedMember member) {
-        boolean accepts = cluster.plan().intensity().mayLoseData() && rejections >= REJECTIONS_BEFORE_LOSS;
+        boolean accepts = mayAcceptLoss && rejections >= REJECTIONS_BEFORE_LOSS;
         isAsking = true;
         hasPromoted = true;
         if (accepts) {

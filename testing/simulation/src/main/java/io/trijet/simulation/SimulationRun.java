@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.FlushMode;
 import io.trijet.replication.ReplicationMetric;
@@ -126,6 +127,9 @@ final class SimulationRun {
         }
         var counts = cluster.counts();
         situations.addMetrics(counts);
+        if (plan.faults().contains(Fault.SMALL_DISKS) && !plan.faults().contains(Fault.DISK_FULL))
+            situations.met(
+                    Situation.DISK_FILLED_BY_LOG, counts.getOrDefault(BrokerMetric.SENDS_REFUSED_DISK_FULL.name(), 0L));
         return new RunResult(
                 world.seed(),
                 plan,

@@ -29,6 +29,13 @@ enum Situation {
     STARVED,
     LOOP_STALLED,
     SLOWED(In.RAFT),
+    WORK_SLOWED(In.RAFT),
+    /// A fault struck at the moment when something rare began.
+    FAULT_AIMED,
+    /// A log filled its disk until sends were rejected.
+    DISK_FILLED_BY_LOG,
+    /// A record was corrupted between its fsync and its indexing.
+    DAMAGED_BEFORE_INDEXING(In.SYNC_AND_RAFT),
     JUDGED_SLOW(In.RAFT, ReplicationMetric.JUDGED_SLOW),
     ZONE_DARK(In.RAFT),
     /// A leader's committed records were found in two zones.

@@ -3,7 +3,7 @@ package io.trijet.simulation;
 
 import io.trijet.world.LinkQuality;
 
-/// A machine whose disk or network is slow for long enough that it should give up its leaderships.
+/// A machine whose disk, network or processor is slow, often for long enough that it should give up its leaderships.
 final class SlowMachines extends FaultSource {
     SlowMachines(FaultSource kind) {
         super(kind);
@@ -22,6 +22,23 @@ final class SlowMachines extends FaultSource {
         world.at(over, () -> {
             if (!isOver()) setOutgoingQuality(member, usual);
         });
+    }
+
+    /// Makes the member's work slow until the repair. A real node needs about 1 µs per KiB, so a log then takes as
+    /// long as one that is 16 to 1,000 times as large.
+    void slowDownWork(SimulatedMember member) {
+        met(Situation.WORK_SLOWED);
+        workTakes(member, cluster, 250_000L << chance.nextInt(5), 16_000L << chance.nextInt(7));
+    }
+
+    static void restoreWork(SimulatedMember member, SimulatedCluster cluster) {
+        workTakes(member, cluster, 0, 0);
+    }
+
+    private static void workTakes(SimulatedMember member, SimulatedCluster cluster, long stepNanos, long nanosPerKib) {
+        member.machine().stepTakes(stepNanos);
+        member.machine().disk().workTakes(nanosPerKib);
+        cluster.network().workTakes(member.id(), nanosPerKib);
     }
 
     private void setOutgoingQuality(SimulatedMember member, LinkQuality quality) {

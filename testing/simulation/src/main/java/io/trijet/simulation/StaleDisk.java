@@ -86,11 +86,11 @@ final class StaleDisk {
     private void restore(Runnable down) {
         injector.releaseRollback();
         boolean isAnyLost = injector.isAnyCorrupted()
-                || mayAnotherBeIncomplete()
                 || (cluster.members().stream().anyMatch(SimulatedMember::wasWiped) && !cluster.isHealthy());
         if (injector.isStopped() || isAnyLost) return;
         cluster.situations().met(Situation.OLDER_COPY_RESTORED);
         injector.rolledBack(hasCaughtUp());
+        if (mayAnotherBeIncomplete()) injector.operator().twoLogsAreIncomplete();
         for (var shard : cluster.shards())
             SimulatedCluster.shard(member, shard).ifPresent(view -> member.rollsBackFrom(view.replication()));
         if (member.machine().isUp()) member.machine().kill();
@@ -99,7 +99,7 @@ final class StaleDisk {
     }
 
     /// Returns true if, in `sync`, another member runs but does not serve, as while it installs a snapshot. With two
-    /// incomplete members, `promote` cannot rule out a loss, and is rejected.
+    /// incomplete members, `promote` cannot rule out a loss.
     private boolean mayAnotherBeIncomplete() {
         return cluster.plan().mode() == ReplicationMode.SYNC
                 && others().stream()

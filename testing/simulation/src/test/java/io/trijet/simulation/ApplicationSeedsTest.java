@@ -38,7 +38,7 @@ final class ApplicationSeedsTest {
     @Test
     @Tag("long")
     void the_account_may_show_a_duplicate_dead_letter_that_arrives_late() {
-        var result = SimulationRun.of(2300221, RunOptions.of(Optional.empty(), Main.FAULT_SECONDS * RunPlan.SECOND));
+        var result = SimulationRun.of(2300221, OPTIONS.with(Fault.COLD_DISK));
 
         assertThat(result.plan().faults()).contains(Fault.APPLICATIONS);
         assertThat(result.violations()).isEmpty();

@@ -95,7 +95,7 @@ final class PowerAndDiskTest {
         var scene = Scene.of(ReplicationMode.SINGLE, 1);
         scene.sendAcknowledged(5);
         var node = scene.member(0);
-        node.expectDiskFailure();
+        node.expectedExits().deviceFails();
         node.machine().disk().faults().failFsyncs(name -> true, 1);
         assertThat(scene.send()).isEqualTo(SendOutcome.UNKNOWN);
         scene.until(
@@ -130,7 +130,7 @@ final class PowerAndDiskTest {
     void a_slave_whose_disk_is_full_leaves_and_comes_back_and_nothing_is_lost() {
         var scene = Scene.of(ReplicationMode.SYNC, 3);
         var slave = scene.member(2);
-        slave.expectDiskFailure();
+        slave.expectedExits().deviceFails();
         slave.machine().disk().limitFreeSpace(0);
         for (int i = 0; i < 200; i++) scene.send();
         slave.machine().disk().restoreFreeSpace();
@@ -143,7 +143,7 @@ final class PowerAndDiskTest {
     void a_slave_whose_disk_takes_no_writes_does_not_hold_up_the_others() {
         var scene = Scene.of(ReplicationMode.SYNC, 3);
         var slave = scene.member(1);
-        slave.expectDiskFailure();
+        slave.expectedExits().deviceFails();
         slave.machine().disk().faults().failWrites(name -> true, Integer.MAX_VALUE);
         scene.send();
         scene.pass(1_500);

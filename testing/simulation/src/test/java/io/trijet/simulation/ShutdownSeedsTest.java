@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.util.Optional;
+import io.trijet.replication.ReplicationMode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -11,10 +9,8 @@ import org.junit.jupiter.api.Test;
 final class ShutdownSeedsTest {
     @Test
     @Tag("long")
-    void a_pull_that_waits_for_registrations_does_not_read_the_closed_log() {
-        var result = SimulationRun.of(1504886, RunOptions.of(Optional.empty(), Main.FAULT_SECONDS * RunPlan.SECOND));
-
-        assertThat(result.plan().faults()).contains(Fault.LEAVE, Fault.LOOPS);
-        assertThat(result.violations()).isEmpty();
+    void no_waiting_request_reads_the_closed_log() {
+        var options = SeedSearch.focused(ReplicationMode.RAFT, Fault.LEAVE, Fault.LOOPS, Fault.KILL);
+        SeedSearch.assertPassUntilMet(options, 10, Situation.LEFT, Situation.LOOP_STALLED);
     }
 }

@@ -3,6 +3,7 @@ package io.trijet.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.replication.FlushMode;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.world.World;
 import java.util.Optional;
@@ -97,6 +98,24 @@ final class SimulationRunTest {
                 .collect(Collectors.groupingBy(nodes -> nodes, TreeMap::new, Collectors.counting()));
         assertThat(sizes).containsOnlyKeys(3, 4, 5, 6, 7, 9);
         assertThat(sizes.get(3)).isGreaterThan(500L);
+    }
+
+    @Test
+    void a_third_of_the_seeds_are_general_runs_of_the_default_cluster_and_most_of_those_have_few_kinds_of_faults() {
+        var choice = RunOptions.of(Optional.empty(), FAULT_NANOS);
+
+        var plans = LongStream.range(0, 3_000)
+                .mapToObj(seed -> RunPlan.draw(new World(seed), choice))
+                .filter(plan -> plan.mode() == ReplicationMode.RAFT && plan.flush() == FlushMode.SYNC)
+                .filter(plan -> plan.nodes() == 3 && plan.shards() == 3)
+                .filter(plan -> ScenarioRun.scenario(plan.faults()).isEmpty()
+                        && !plan.faults().contains(Fault.MIRROR))
+                .toList();
+
+        assertThat(plans).hasSizeGreaterThan(1_000);
+        assertThat(plans)
+                .filteredOn(plan -> plan.faults().contains(Fault.FOCUSED))
+                .hasSizeGreaterThan(plans.size() / 2);
     }
 
     @Test

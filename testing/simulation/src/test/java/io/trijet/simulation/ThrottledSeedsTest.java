@@ -1,38 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.util.Optional;
+import io.trijet.replication.ReplicationMode;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// Seeds in which a low limit makes the leader reject most requests as busy.
 final class ThrottledSeedsTest {
-    @Test
+    private static final String LIMIT = "max-unacknowledged-bytes";
+
+    @ParameterizedTest
     @Tag("long")
-    void version_5_consumers_receive_every_message_although_only_one_append_fits() {
-        var result = SimulationRun.of(
-                2500166,
-                RunOptions.of(Optional.empty(), Main.FAULT_SECONDS * RunPlan.SECOND)
-                        .without(Fault.EVERYDAY)
-                        .without(Fault.NEW_GROUPS));
-
-        assertThat(result.plan().faults()).contains(Fault.VERSION_5, Fault.LOW_LIMITS);
-        assertThat(result.reducedSizes()).containsKey("max-unacknowledged-bytes");
-        assertThat(result.violations()).isEmpty();
-    }
-
-    @Test
-    @Tag("long")
-    void a_takeover_copies_dead_letters_although_none_was_stored_during_the_faults() {
-        var result = SimulationRun.of(
-                2602604,
-                RunOptions.of(Optional.empty(), Main.FAULT_SECONDS * RunPlan.SECOND)
-                        .without(Fault.EVERYDAY)
-                        .without(Fault.NEW_GROUPS));
-
-        assertThat(result.plan().faults()).contains(Fault.MIRROR, Fault.LOW_LIMITS);
-        assertThat(result.violations()).isEmpty();
+    @EnumSource(names = {"VERSION_5", "MIRROR"})
+    void every_message_arrives_although_few_appends_fit(Fault workload) {
+        var options = SeedSearch.focused(ReplicationMode.RAFT, workload, Fault.LOW_LIMITS, Fault.KILL)
+                .withOnlySizes(Set.of(LIMIT));
+        SeedSearch.assertPassWithReduced(options, LIMIT, 3);
     }
 }

@@ -18,6 +18,7 @@ public final class RecordingMeter implements Meter {
     private static final class Counter {
         private long sum;
         private boolean isTouched;
+        private Runnable whenRaised = () -> {};
     }
 
     @Override
@@ -25,6 +26,12 @@ public final class RecordingMeter implements Meter {
         var counter = counter(metric);
         counter.sum += amount;
         counter.isTouched = true;
+        if (amount > 0) counter.whenRaised.run();
+    }
+
+    /// Sets the listener that is called whenever the counter rises, in the task that raises it.
+    public void whenRaised(Metric metric, Runnable listener) {
+        counter(metric).whenRaised = listener;
     }
 
     private Counter counter(Metric metric) {

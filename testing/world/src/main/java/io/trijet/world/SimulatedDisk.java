@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
@@ -28,6 +29,13 @@ public final class SimulatedDisk implements Disk {
     private final TreeMap<String, SimulatedDisk> subdirectories = new TreeMap<>();
     private long lockedBy = -1;
     private boolean isLockedByOther;
+
+    /// A change to a directory. Replacing a file counts as a rename.
+    public enum NameChange {
+        CREATE,
+        RENAME,
+        DELETE
+    }
 
     public SimulatedDisk(World world) {
         this(world, "disk");
@@ -47,7 +55,7 @@ public final class SimulatedDisk implements Disk {
     @Override
     public DiskFile create(String name, long size) throws IOException {
         check(name);
-        boolean dies = medium.change(path + name, 0);
+        boolean dies = medium.changeName(NameChange.CREATE, path + name, 0);
         if (dies && medium.random().nextBoolean()) throw medium.die("create " + path + name);
         if (exists(name)) throw new IOException(path + name + " exists");
         var file = new FileImage();
@@ -80,7 +88,7 @@ public final class SimulatedDisk implements Disk {
     @Override
     public void replace(String name, MemorySegment content) throws IOException {
         check(name);
-        boolean dies = medium.change(path + name, content.byteSize());
+        boolean dies = medium.changeName(NameChange.RENAME, path + name, content.byteSize());
         if (dies && medium.random().nextBoolean()) throw medium.die("replace " + path + name);
         var faults = medium.faults();
         if (faults.failsWrite(path + name) || faults.failsFsync(path + name))
@@ -110,7 +118,7 @@ public final class SimulatedDisk implements Disk {
     @Override
     public void rename(String from, String to) throws IOException {
         check(to);
-        boolean dies = medium.change(path + from, 0);
+        boolean dies = medium.changeName(NameChange.RENAME, path + to, 0);
         if (dies && medium.random().nextBoolean()) throw medium.die("rename " + path + from);
         file(from);
         if (!dies && medium.faults().failsRename()) throw new IOException(path + to + ": No space left on device");
@@ -120,7 +128,7 @@ public final class SimulatedDisk implements Disk {
 
     @Override
     public void delete(String name) {
-        boolean dies = medium.change(path + name, 0);
+        boolean dies = medium.changeName(NameChange.DELETE, path + name, 0);
         if (dies && medium.random().nextBoolean()) throw medium.die("delete " + path + name);
         table.file(name).ifPresent(file -> medium.pageCache().lookUp("delete", path + name, file));
         if (exists(name)) table.drop(name);
@@ -129,7 +137,7 @@ public final class SimulatedDisk implements Disk {
 
     @Override
     public void delete(String name, Lane lane, Runnable deleted, Consumer<IOException> failed) {
-        if (medium.change(path + name, 0)) throw medium.die("delete " + path + name);
+        if (medium.changeName(NameChange.DELETE, path + name, 0)) throw medium.die("delete " + path + name);
         long process = medium.process();
         medium.completeAt(medium.pageCache().nextDeletionNanos(), () -> {
             if (process != medium.process()) return;
@@ -242,6 +250,17 @@ public final class SimulatedDisk implements Disk {
     /// Sets the time to read one KiB, from the page cache or the medium. The default is zero.
     public void readTakes(long nanosPerKib) {
         medium.readTakes(nanosPerKib);
+    }
+
+    /// Sets the processor time for each KiB that is read or written, which stands for verifying, indexing or copying
+    /// it. The default is zero.
+    public void workTakes(long nanosPerKib) {
+        medium.workTakes(nanosPerKib);
+    }
+
+    /// Sets the listener that receives each change to a directory with the file's path, just before it is made.
+    public void whenNameChanges(BiConsumer<NameChange, String> listener) {
+        medium.whenNameChanges(listener);
     }
 
     public void capacity(long bytes) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
@@ -38,6 +39,8 @@ final class SimulatedMedium {
     private long minFsyncNanos = 50 * MICRO;
     private long maxFsyncNanos = 400 * MICRO;
     private long readNanosPerKib;
+    private long workNanosPerKib;
+    private BiConsumer<SimulatedDisk.NameChange, String> whenNameChanges = (_, _) -> {};
 
     /// An fsync, load or deletion in progress.
     private record Pending(long dueNanos, Runnable end) {}
@@ -115,14 +118,28 @@ final class SimulatedMedium {
         hang();
         calls++;
         world.trace(calls);
-        world.spend(MICRO + MICRO * bytes / BYTES_PER_MICRO);
+        world.spend(MICRO + MICRO * bytes / BYTES_PER_MICRO + bytes * workNanosPerKib / 1024);
         return faults.crashesNow();
+    }
+
+    /// Accounts for a call that changes a directory, as `change` does. The listener may make this very call crash.
+    boolean changeName(SimulatedDisk.NameChange kind, String path, long bytes) {
+        if (!isDead) whenNameChanges.accept(kind, path);
+        return change(path, bytes);
+    }
+
+    void whenNameChanges(BiConsumer<SimulatedDisk.NameChange, String> listener) {
+        whenNameChanges = listener;
+    }
+
+    void workTakes(long nanosPerKib) {
+        workNanosPerKib = nanosPerKib;
     }
 
     /// Spends the virtual time needed to read `bytes`.
     void read(String what, long bytes) {
         touch(what);
-        world.spend(bytes * readNanosPerKib / 1024);
+        world.spend(bytes * (readNanosPerKib + workNanosPerKib) / 1024);
     }
 
     void readTakes(long nanosPerKib) {

@@ -4,6 +4,7 @@ package io.trijet.world;
 import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
 import java.lang.foreign.MemorySegment;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,8 @@ public final class SimulatedNetwork {
     private static final long CONNECT_NANOS = 1_000_000;
 
     private final World world;
+    private final Map<NodeId, Long> workNanosPerKib = new HashMap<>();
+    private Listener whenSent = (_, _, _, _) -> {};
     private final RandomGenerator random;
     private final Map<Direction, Link> links = new TreeMap<>();
     private final Map<NodeId, NetworkEndpoint> endpoints = new TreeMap<>();
@@ -37,9 +40,24 @@ public final class SimulatedNetwork {
         }
     }
 
+    /// Observes the messages between members.
+    public interface Listener {
+        /// Called in the sender's task. `head` is valid only during the call.
+        void sent(NodeId from, NodeId to, String channel, MemorySegment head);
+    }
+
     public SimulatedNetwork(World world) {
         this.world = world;
         random = world.random("network");
+    }
+
+    public void whenSent(Listener listener) {
+        whenSent = listener;
+    }
+
+    /// Sets the processor time for each KiB that the machine sends to other members. The default is zero.
+    public void workTakes(NodeId machine, long nanosPerKib) {
+        workNanosPerKib.put(machine, nanosPerKib);
     }
 
     /// Creates the endpoint of a new process on this machine, replacing that of the previous process.
@@ -158,6 +176,8 @@ public final class SimulatedNetwork {
 
     void send(NetworkEndpoint sender, NodeId to, String channel, MemorySegment head, MemorySegment body) {
         if (!sender.isConnected(to) || droppedChannels.contains(channel)) return;
+        whenSent.sent(sender.self(), to, channel, head);
+        world.spend((head.byteSize() + body.byteSize()) * workNanosPerKib.getOrDefault(sender.self(), 0L) / 1024);
         var link = sender.linkTo(to);
         boolean isLost = link.loses();
         int copies = link.repeats() ? 2 : 1;

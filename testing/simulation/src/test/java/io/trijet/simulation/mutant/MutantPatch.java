@@ -15,6 +15,7 @@ import java.util.TreeMap;
 ///
 /// ```
 /// Mutant: what is wrong
+/// Fault: the commit that fixed this fault, if the product once had it (optional)
 /// Caught by: sim OPTIONS | test MODULE CLASS[#METHOD]
 /// Seeds: how many the simulator may need
 /// Hint: the seed or test method that caught it last time (optional)
