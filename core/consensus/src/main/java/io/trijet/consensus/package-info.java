@@ -6,6 +6,8 @@
 /// `RaftMember` holds the state common to all roles, and its `RoleState` holds the state of the current role:
 /// `Follower`, `Candidate` or `Leader` (with `ReadIndexQueue` and `LeadershipTransfer`). `VoteHandler` responds to
 /// candidates. Decisions are pure rules: `VoteRule`, `VotingConfiguration`, `Quorum`, `TermHistory`, `PreferredLeader`.
+/// The driver's rules for snapshots and restored disks are here too, so that the explorer checks them together with the
+/// core: `SnapshotRule`, `KnownConfigurations`, `RollbackRule`.
 ///
 /// The driver (`replication.mode.RaftDriver`) replicates and repairs logs, sends heartbeats, and decides which members
 /// count toward a quorum: a voter whose disk may have lost data does not.

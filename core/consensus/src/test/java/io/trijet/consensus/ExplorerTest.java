@@ -4,7 +4,6 @@ package io.trijet.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -53,29 +52,22 @@ final class ExplorerTest {
         }
     }
 
-    /// State reached from the state `before` by an action. States are replayed, since a core is not copied.
-    private record Node(int before, Situation.Action action) {}
-
-    private final List<Node> nodes = new ArrayList<>();
-    private final HashSet<Long> seen = new HashSet<>();
-    private long transitions;
-    private int committedMost;
-    private int changesMost;
-
     @ParameterizedTest
     @EnumSource
     @Tag("long")
     void nothing_that_happens_letter_by_letter_breaks_a_promise(InitialState beginning) {
-        explore(beginning.actions(), Situation.Bounds.ofThree(3, 3, 2, false), STATES);
-        assertThat(transitions).isGreaterThan(STATES);
+        var explored = Exploration.of(beginning.actions(), Situation.Bounds.ofThree(3, 3, 2, false), STATES);
+        assertThat(explored.transitions).isGreaterThan(STATES);
     }
 
     @ParameterizedTest
     @EnumSource
     @Tag("long")
     void nothing_that_happens_round_by_round_breaks_a_promise(InitialState beginning) {
-        explore(beginning.actions(), Situation.Bounds.ofThree(3, 3, 2, true), 2 * STATES);
-        assertThat(committedMost).as("records committed in the explored states").isPositive();
+        var explored = Exploration.of(beginning.actions(), Situation.Bounds.ofThree(3, 3, 2, true), 2 * STATES);
+        assertThat(explored.committedMost)
+                .as("records committed in the explored states")
+                .isPositive();
     }
 
     /// Groups whose voters change. Node 0 leads first, and has told nobody yet.
@@ -99,7 +91,14 @@ final class ExplorerTest {
         /// The change can also be taken back.
         Situation.Bounds bounds(boolean isInRounds) {
             return new Situation.Bounds(
-                    members, voters, List.of(wanted, (1 << voters) - 1), 3, 4, isInRounds ? 1 : 0, isInRounds);
+                    members,
+                    voters,
+                    List.of(wanted, (1 << voters) - 1),
+                    3,
+                    4,
+                    isInRounds ? 1 : 0,
+                    isInRounds,
+                    Situation.DiskBounds.NONE);
         }
 
         /// Both sets vote, and the leader knows.
@@ -123,83 +122,30 @@ final class ExplorerTest {
     @ParameterizedTest
     @EnumSource
     void nothing_that_happens_letter_by_letter_while_voters_change_breaks_a_promise(Change change) {
-        explore(change.beginning(), change.bounds(false), STATES / 2);
-        assertThat(transitions).isGreaterThan(STATES / 2);
+        var explored = Exploration.of(change.beginning(), change.bounds(false), STATES / 2);
+        assertThat(explored.transitions).isGreaterThan(STATES / 2);
     }
 
     @ParameterizedTest
     @EnumSource
     @Tag("long")
     void nothing_that_happens_round_by_round_while_voters_change_breaks_a_promise(Change change) {
-        explore(change.beginning(), change.bounds(true), STATES);
-        assertThat(committedMost).as("records committed in the explored states").isPositive();
+        var explored = Exploration.of(change.beginning(), change.bounds(true), STATES);
+        assertThat(explored.committedMost)
+                .as("records committed in the explored states")
+                .isPositive();
     }
 
     @ParameterizedTest
     @EnumSource
     @Tag("long")
     void nothing_that_happens_while_both_sets_vote_breaks_a_promise(Change change) {
-        explore(change.joint(), change.bounds(true), STATES);
-        assertThat(committedMost).as("records committed in the explored states").isPositive();
-        assertThat(changesMost).as("changes committed in the explored states").isPositive();
-    }
-
-    private void explore(List<Situation.Action> beginning, Situation.Bounds bounds, int states) {
-        nodes.add(new Node(-1, new Situation.Action.Crash(-1)));
-        seen.add(replay(bounds, beginning).fingerprint());
-        int levelEnd = 1;
-        int depth = 0;
-        int explored = 0;
-        while (explored < nodes.size() && nodes.size() < states) {
-            if (explored == levelEnd) {
-                depth++;
-                levelEnd = nodes.size();
-            }
-            expand(bounds, path(beginning, explored), explored);
-            explored++;
-        }
-        boolean isAll = explored == nodes.size();
-        System.out.printf(
-                "%s %s: %,d states, %,d transitions, %s, up to %d records committed%n",
-                beginning,
-                bounds,
-                nodes.size(),
-                transitions,
-                isAll ? "all there are" : "complete to depth " + depth,
-                committedMost);
-    }
-
-    private void expand(Situation.Bounds bounds, List<Situation.Action> path, int node) {
-        var actions = replay(bounds, path).actions();
-        for (var action : actions) {
-            var situation = replay(bounds, path);
-            perform(situation, path, action);
-            transitions++;
-            committedMost = Math.max(committedMost, situation.committed().orElse(0));
-            changesMost = Math.max(changesMost, situation.committedChanges());
-            if (seen.add(situation.fingerprint())) nodes.add(new Node(node, action));
-        }
-    }
-
-    private static void perform(Situation situation, List<Situation.Action> path, Situation.Action action) {
-        try {
-            situation.perform(action);
-        } catch (AssertionError | RuntimeException e) {
-            throw new AssertionError(e.getMessage() + ", after " + path + " " + action, e);
-        }
-    }
-
-    private static Situation replay(Situation.Bounds bounds, List<Situation.Action> path) {
-        var situation = new Situation(bounds);
-        path.forEach(situation::perform);
-        return situation;
-    }
-
-    private List<Situation.Action> path(List<Situation.Action> beginning, int node) {
-        var path = new ArrayList<Situation.Action>();
-        for (int at = node; nodes.get(at).before() >= 0; at = nodes.get(at).before())
-            path.add(nodes.get(at).action());
-        path.addAll(beginning.reversed());
-        return path.reversed();
+        var explored = Exploration.of(change.joint(), change.bounds(true), STATES);
+        assertThat(explored.committedMost)
+                .as("records committed in the explored states")
+                .isPositive();
+        assertThat(explored.changesMost)
+                .as("changes committed in the explored states")
+                .isPositive();
     }
 }

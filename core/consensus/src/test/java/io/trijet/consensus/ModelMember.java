@@ -12,10 +12,11 @@ import java.util.random.RandomGenerator;
 /// The real core on a model log and a model disk: the smallest driver. A record is one position long and is
 /// its term, and with it the voters if it changes them.
 ///
-/// What is durable is `ballot`, the first `persisted` records of `log`, and `safeMark`.
+/// `ModelDisk` lists what is durable. The records below `start` are deleted: they stay in `log` for the invariants, but
+/// the rules see only `outline`.
 final class ModelMember {
-    // Where the two sets of voters lie in a record, above its term.
-    private static final int VOTERS = 40, NEXT = 52;
+    /// The value of `awaitedState` while the broker state is lost, and no snapshot has replaced it.
+    static final int STATE_LOST = -1;
 
     final int number;
     final int members;
@@ -26,6 +27,12 @@ final class ModelMember {
     final List<SentMessage> outbox = new ArrayList<>();
     HardState hardState = HardState.EMPTY;
     Generation generation = Generation.FIRST;
+    KnownConfigurations<ModelConfiguration> configurations;
+    int start;
+    /// Whether the term history lists the term of the last deleted record, even if no other record of it is left.
+    boolean listsStartTerm;
+    /// The position that the log must reach before a snapshot's state applies; 0 if the member has its state.
+    int awaitedState;
     int persisted;
     long safeMark;
     /// False: what is appended stays in memory until `persist`.
@@ -53,6 +60,7 @@ final class ModelMember {
         this.isPreferred = isPreferred;
         this.chance = chance;
         this.watcher = watcher;
+        configurations = KnownConfigurations.of(new ModelConfiguration(0, initial));
     }
 
     Consensus core() {
@@ -66,10 +74,11 @@ final class ModelMember {
         outbox.clear();
         while (log.size() > persisted) log.removeLast();
         safeMark = Math.min(safeMark, persisted);
+        configurations = configurations.truncatedTo(log.size());
         running = Optional.of(new Consensus(
                 ConsensusConfig.defaults(),
                 number,
-                configuration(),
+                configurations.current().voting(),
                 isPreferred,
                 hardState,
                 last(),
@@ -77,7 +86,12 @@ final class ModelMember {
                 chance,
                 nowNanos));
         step(new Event.Persisted(persisted));
-        if (!isStranger) step(new Event.Eligible(true));
+        if (counts()) step(new Event.Eligible(true));
+    }
+
+    /// Returns true if this member may vote, and its acknowledgements count.
+    boolean counts() {
+        return !isStranger && awaitedState == 0;
     }
 
     void crash() {
@@ -85,11 +99,8 @@ final class ModelMember {
     }
 
     void wipe() {
-        isStranger = true;
-        hardState = HardState.EMPTY;
-        log.clear();
-        persisted = 0;
-        safeMark = 0;
+        var first = KnownConfigurations.of(new ModelConfiguration(0, initial));
+        new ModelDisk(HardState.EMPTY, List.of(), 0, false, 0, 0, first, true).restoreTo(this);
     }
 
     /// Only the founder counts at first, and only it can rely on what it knew to be committed.
@@ -97,6 +108,7 @@ final class ModelMember {
         generation = newer;
         isStranger = !isFounder;
         if (isStranger) safeMark = 0;
+        configurations = configurations.learned(new ModelConfiguration(newer.firstTerm(), newer.founders()));
         step(new Event.Recovered(newer));
         step(new Event.Eligible(isFounder));
     }
@@ -143,40 +155,68 @@ final class ModelMember {
         if (isLeftOut) step(new Event.Transfer(voters.at(0)));
         var next = leads() ? core().nextConfiguration(MemberSet.ofBits(wanted)) : Optional.<VotingConfiguration>empty();
         if (next.isEmpty()) return false;
-        log.add(core().term()
-                | next.get().voters().bits().longValueExact() << VOTERS
-                | next.get().next().bits().longValueExact() << NEXT);
+        add(new ModelConfiguration(core().term(), next.get()).encoded());
         step(new Event.LogEndsAt(last()));
         configure();
         if (writesThrough) persist();
         return true;
     }
 
-    /// What the last record says that changes the voters.
-    private VotingConfiguration configuration() {
-        for (int i = log.size(); i > 0; i--) {
-            long record = log.get(i - 1);
-            if (termOf(record) < generation.firstTerm()) break;
-            if (record >>> VOTERS != 0)
-                return new VotingConfiguration(
-                        MemberSet.ofBits(record >>> VOTERS & 0xFFF), MemberSet.ofBits(record >>> NEXT), i);
-        }
-        return generation.isFirst() ? initial : generation.founders();
+    private void add(long record) {
+        log.add(record);
+        ModelConfiguration.of(record, log.size()).ifPresent(next -> configurations = configurations.appended(next));
     }
 
     private void configure() {
-        var configuration = configuration();
-        if (!configuration.equals(core().configuration())) step(new Event.Configured(configuration));
+        configurations = configurations.truncatedTo(log.size());
+        var voting = configurations.current().voting();
+        if (!voting.equals(core().configuration())) step(new Event.Configured(voting));
+    }
+
+    /// Receives the configuration that another member reports as committed.
+    void learnFrom(ModelMember other) {
+        configurations = configurations.learned(other.configurations.committed(other.safeMark));
+        configure();
     }
 
     static long termOf(long record) {
-        return record & ((1L << VOTERS) - 1);
+        return record & ((1L << ModelConfiguration.VOTERS) - 1);
     }
 
     void persist() {
         persisted = log.size();
         step(new Event.Persisted(persisted));
+        if (awaitedState > 0 && awaitedState <= persisted) applyState();
         if (unanswered.isPresent()) acknowledge(unanswered.get());
+    }
+
+    private void applyState() {
+        safeMark = Math.max(safeMark, awaitedState);
+        awaitedState = 0;
+        step(new Event.Eligible(counts()));
+    }
+
+    void deleteBelow(int position) {
+        start = position;
+        listsStartTerm = termOf(log.get(position)) == termOf(log.get(position - 1));
+    }
+
+    /// Installs a snapshot that `SnapshotRule` has accepted.
+    void install(SentMessage.Snapshot snapshot) {
+        if (!log.equals(snapshot.below())) {
+            configurations = configurations.beforeReset(snapshot.at(), safeMark);
+            log.clear();
+            log.addAll(snapshot.below());
+            start = snapshot.at();
+            listsStartTerm = true;
+            safeMark = start;
+        }
+        awaitedState = snapshot.stateAt();
+        unanswered = Optional.empty();
+        step(new Event.Eligible(counts()));
+        step(new Event.LogEndsAt(last()));
+        configure();
+        persist();
     }
 
     /// As leader, to one other: the first `end` records.
@@ -191,6 +231,7 @@ final class ModelMember {
         switch (letter) {
             case SentMessage.Election reported -> step(new Event.Received(reported.from(), counts, reported.message()));
             case SentMessage.Append append -> accept(append);
+            case SentMessage.Snapshot snapshot -> step(new Event.LeaderSeen(snapshot.from(), snapshot.term()));
             case SentMessage.Ack ack ->
                 step(new Event.Acknowledged(ack.from(), ack.term(), ack.position(), counts, ack.echoNanos()));
         }
@@ -204,18 +245,18 @@ final class ModelMember {
         if (common < theirEnd) {
             if (common < log.size()) cutTo(common);
             if (!isUp) return;
-            log.addAll(append.records().subList(common, theirEnd));
+            append.records().subList(common, theirEnd).forEach(this::add);
         }
         step(new Event.LogEndsAt(last()));
         configure();
         step(new Event.CommittedTo(Math.min(append.safe(), theirEnd)));
-        safeMark = Math.max(safeMark, Math.min(append.safe(), theirEnd));
+        if (awaitedState == 0) safeMark = Math.max(safeMark, Math.min(append.safe(), theirEnd));
         unanswered = Optional.of(append);
         if (writesThrough) persist();
         else acknowledge(append);
     }
 
-    private void cutTo(int position) {
+    void cutTo(int position) {
         while (log.size() > position) log.removeLast();
         persisted = Math.min(persisted, position);
         step(new Event.LogEndsAt(last()));
@@ -235,6 +276,18 @@ final class ModelMember {
 
     LogEnd last() {
         return log.isEmpty() ? LogEnd.EMPTY : new LogEnd(termOf(log.getLast()), log.size());
+    }
+
+    /// Returns what a handshake reports about the log. Like the real log, it forgets the terms of deleted records.
+    LogOutline outline() {
+        long startTerm = start == 0 ? 0 : termOf(log.get(start - 1));
+        boolean holdsStartTerm = start < log.size() && termOf(log.get(start)) == startTerm;
+        long firstTerm = listsStartTerm || holdsStartTerm ? startTerm : startTerm + 1;
+        var terms = new ArrayList<TermHistory.Term>();
+        for (var term : history(log).terms())
+            if (term.term() >= firstTerm)
+                terms.add(new TermHistory.Term(term.term(), Math.max(start, term.position())));
+        return new LogOutline(new TermHistory(start, log.size(), terms), startTerm, last().term(), safeMark);
     }
 
     static TermHistory history(List<Long> records) {

@@ -264,6 +264,7 @@ final class ScriptedShard {
 
     private static String text(SentMessage letter) {
         return switch (letter) {
+            case SentMessage.Snapshot snapshot -> "snapshot term=" + snapshot.term() + " at=" + snapshot.at();
             case SentMessage.Append append ->
                 "append term=" + append.term() + " end=" + append.records().size() + " safe=" + append.safe();
             case SentMessage.Ack ack -> "acknowledges term=" + ack.term() + " position=" + ack.position();

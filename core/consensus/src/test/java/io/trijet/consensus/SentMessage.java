@@ -15,5 +15,13 @@ sealed interface SentMessage {
     /// driver sends less; what the receiver makes of it is the same.
     record Append(int from, int to, long term, List<Long> records, long safe, long sentNanos) implements SentMessage {}
 
+    /// Continues the receiver's log after the records `below`, with a state that belongs to `stateAt`. A real snapshot
+    /// has only the term, position and checksum of the last of those records.
+    record Snapshot(int from, int to, long term, List<Long> below, int stateAt) implements SentMessage {
+        int at() {
+            return below.size();
+        }
+    }
+
     record Ack(int from, int to, long term, long position, long echoNanos) implements SentMessage {}
 }

@@ -2,9 +2,11 @@
 package io.trijet.consensus;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
 
 /// One state of the explored group, and what may happen next in it. Three real cores on model logs.
 ///
@@ -12,6 +14,8 @@ import java.util.OptionalInt;
 /// may campaign is up to a demon that grants every pre-vote, and time passes as it pleases: a leader may step
 /// down at any moment, a follower may stop believing in its leader when it is asked for a vote. The core may
 /// rely on neither for safety.
+///
+/// In rounds, `ModelSnapshots` adds retention and snapshots, and `ModelDiskFaults` wiped disks and restored copies.
 final class Situation {
     /// Bounds of an exploration. In rounds, a request for votes reaches some members at once,
     /// their votes return at once, and so does an append; only acknowledgements may be late.
@@ -25,10 +29,29 @@ final class Situation {
             int terms,
             int records,
             int crashes,
-            boolean isInRounds) {
+            boolean isInRounds,
+            DiskBounds disks) {
         static Bounds ofThree(int terms, int records, int crashes, boolean isInRounds) {
-            return new Bounds(3, 3, List.of(), terms, records, crashes, isInRounds);
+            return new Bounds(3, 3, List.of(), terms, records, crashes, isInRounds, DiskBounds.NONE);
         }
+    }
+
+    /// How often a log's prefix may be deleted, a snapshot be chosen, and a disk suffer a fault. With any of these,
+    /// snapshots are late instead of acknowledgements.
+    record DiskBounds(int deletions, int snapshots, int faults) {
+        static final DiskBounds NONE = new DiskBounds(0, 0, 0);
+    }
+
+    /// What an exploration is expected to reach, so that it cannot pass by doing nothing.
+    enum Milestone {
+        LOG_REPLACED,
+        STATE_REPLACED,
+        SNAPSHOT_REJECTED,
+        CHANGE_REVERTED,
+        DISK_RETURNED,
+        DISK_ADMITTED,
+        OLDER_COPY,
+        CURRENT_COPY
     }
 
     /// In rounds: how many acknowledgements may be late.
@@ -55,6 +78,25 @@ final class Situation {
         record Deliver(int letter) implements Action {}
 
         record Crash(int member) implements Action {}
+
+        /// Retention deletes the records below `position`.
+        record Delete(int member, int position) implements Action {}
+
+        /// The snapshot becomes a letter. Its checkpoint belongs to `stateAt`.
+        record SendSnapshot(int from, int to, int stateAt) implements Action {}
+
+        /// The member restarts with its log, but without its checkpoints.
+        record LoseState(int member) implements Action {}
+
+        /// The member restarts with an empty disk. The former one may return with `Restore`.
+        record Wipe(int member) implements Action {}
+
+        record Copy(int member) implements Action {}
+
+        record Restore(int member) implements Action {}
+
+        /// The leader appends the record that lets a new disk count.
+        record Admit(int leader) implements Action {}
     }
 
     private final Bounds bounds;
@@ -62,6 +104,10 @@ final class Situation {
     private final Invariants invariants = new Invariants(shard);
     private final List<SentMessage> letters = new ArrayList<>();
     private final HashSet<SentMessage> sent = new HashSet<>();
+    final Set<Milestone> reached = EnumSet.noneOf(Milestone.class);
+    private final boolean hasDiskActions;
+    private final ModelSnapshots snapshots;
+    private final ModelDiskFaults faults;
     private int crashes;
 
     Situation(Bounds bounds) {
@@ -78,6 +124,9 @@ final class Situation {
             shard.add(member);
             member.start();
         }
+        hasDiskActions = !bounds.disks().equals(DiskBounds.NONE);
+        snapshots = new ModelSnapshots(bounds.disks(), shard, invariants, reached);
+        faults = new ModelDiskFaults(bounds.disks().faults(), shard, reached);
     }
 
     List<Action> actions() {
@@ -87,8 +136,12 @@ final class Situation {
             if (timesOut(member) && member.core().term() < bounds.terms()) addElections(actions, member);
             if (bounds.isInRounds() ? mayForget(member) : crashes < bounds.crashes())
                 actions.add(new Action.Crash(member.number));
+            snapshots.addDeletions(actions, member);
         }
-        for (int i = 0; i < letters.size(); i++) actions.add(new Action.Deliver(i));
+        faults.addFaults(actions);
+        for (int i = 0; i < letters.size(); i++)
+            if (!(letters.get(i) instanceof SentMessage.Snapshot snapshot) || snapshots.canArrive(snapshot))
+                actions.add(new Action.Deliver(i));
         return actions;
     }
 
@@ -117,19 +170,25 @@ final class Situation {
         if (!bounds.isInRounds() && timesOut(leader)) actions.add(new Action.StepDown(leader.number));
         if (leader.log.size() < bounds.records()) {
             actions.add(new Action.Append(leader.number));
+            faults.addAdmission(actions, leader);
             for (int change : bounds.changeCount())
                 if (leader.core().nextConfiguration(MemberSet.ofBits(change)).isPresent())
                     actions.add(new Action.Change(leader.number, change));
         }
         if (leader.persisted < leader.log.size()) actions.add(new Action.Flush(leader.number));
+        for (var member : shard) {
+            if (member.number == leader.number) continue;
+            if (snapshots.needsSnapshot(leader, member)) snapshots.addSnapshots(actions, leader, member);
+            else addShipments(actions, leader, member.number);
+        }
+    }
+
+    private void addShipments(List<Action> actions, ModelMember leader, int to) {
         int end = leader.log.size();
-        for (int to = 0; to < shard.size(); to++) {
-            if (to == leader.number) continue;
-            for (int part = Math.max(1, end - 1); part <= end; part++) {
-                actions.add(new Action.Ship(leader.number, to, part, false));
-                if (bounds.isInRounds() && letters.size() < LATE)
-                    actions.add(new Action.Ship(leader.number, to, part, true));
-            }
+        for (int part = Math.max(1, end - 1); part <= end; part++) {
+            actions.add(new Action.Ship(leader.number, to, part, false));
+            if (bounds.isInRounds() && !hasDiskActions && letters.size() < LATE)
+                actions.add(new Action.Ship(leader.number, to, part, true));
         }
     }
 
@@ -147,9 +206,23 @@ final class Situation {
                 crashes++;
                 shard.get(member).start();
             }
+            case Action.Delete(int member, int position) -> snapshots.delete(shard.get(member), position);
+            case Action.SendSnapshot(int from, int to, int stateAt) ->
+                snapshots.send(shard.get(from), shard.get(to), stateAt);
+            case Action.LoseState _ -> faults.loseState();
+            case Action.Wipe _ -> faults.wipe();
+            case Action.Copy _ -> faults.copy();
+            case Action.Restore _ -> faults.restore();
+            case Action.Admit(int leader) -> faults.admit(shard.get(leader));
         }
+        faults.completeAdmission();
         for (var member : shard) collect(member);
+    }
+
+    /// Checks the invariants that concern a state. Those that concern an effect are checked as it happens.
+    void check() {
         invariants.checkLogs();
+        shard.forEach(snapshots::check);
     }
 
     private static void campaign(ModelMember member) {
@@ -195,6 +268,10 @@ final class Situation {
     }
 
     private void deliver(SentMessage letter) {
+        if (letter instanceof SentMessage.Snapshot snapshot) {
+            snapshots.deliver(snapshot);
+            return;
+        }
         var to = shard.get(letter.to());
         boolean isAsk =
                 letter instanceof SentMessage.Election reported && reported.message() instanceof RaftMessage.AskVote;
@@ -202,7 +279,7 @@ final class Situation {
         if (isAsk && !to.leads()) letTimePass(to);
         // What a follower copies is on its disk at once: not having received it yet explores the other case.
         to.writesThrough = letter instanceof SentMessage.Append;
-        to.receive(letter, true);
+        to.receive(letter, shard.get(letter.from()).counts());
         to.writesThrough = false;
     }
 
@@ -214,7 +291,7 @@ final class Situation {
     /// Refusals only tell a term, which appends and questions do as well; the demon answers for pre-votes.
     private static boolean matters(SentMessage letter) {
         return switch (letter) {
-            case SentMessage.Append _, SentMessage.Ack _ -> true;
+            case SentMessage.Append _, SentMessage.Ack _, SentMessage.Snapshot _ -> true;
             case SentMessage.Election reported ->
                 switch (reported.message()) {
                     case RaftMessage.AskVote _ -> true;
@@ -240,7 +317,9 @@ final class Situation {
             hash = Fingerprint.mix(hash, Fingerprint.of(member.core()));
             hash = Fingerprint.mix(hash, member.log.hashCode());
             hash = Fingerprint.mix(hash, member.persisted * 100L + member.safeMark);
+            hash = ModelDisk.of(member).fingerprint(hash);
         }
+        hash = Fingerprint.mix(Fingerprint.mix(hash, snapshots.fingerprint()), faults.fingerprint());
         hash = Fingerprint.mix(hash, invariants.leaders.hashCode());
         hash = Fingerprint.mix(hash, invariants.committed.hashCode());
         hash = Fingerprint.mix(hash, invariants.committedIn.hashCode());

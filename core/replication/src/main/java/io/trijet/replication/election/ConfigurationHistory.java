@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.election;
 
+import io.trijet.consensus.KnownConfigurations;
 import io.trijet.consensus.MemberSet;
 import io.trijet.consensus.VotingConfiguration;
 import io.trijet.environment.Disk;
@@ -28,9 +29,7 @@ import java.util.stream.Collectors;
 
 /// The voting configurations in this member's log (`raft`).
 ///
-/// Owned by the shard's lane. A configuration takes effect as soon as its record is appended, committed or not, and is
-/// reverted if that record is truncated. The last configuration known to be committed is therefore kept, plus one after
-/// it: a leader appends another only after the previous one is committed. Both are on disk before the record is
+/// Owned by the shard's lane. `KnownConfigurations` decides which ones to keep. They are on disk before the record is
 /// written to the log, so that startup never has to search the log for them.
 ///
 /// Both sides of a forced recovery can assign the same number to different nodes. A vote belongs to the node that the
@@ -45,8 +44,7 @@ public final class ConfigurationHistory {
     private final Membership membership;
     private final BooleanSupplier isListed;
     private final DuplicatedValue file;
-    private LoggedConfiguration settled;
-    private Optional<LoggedConfiguration> latest = Optional.empty();
+    private KnownConfigurations<LoggedConfiguration> known;
 
     /// Loads the saved voting configurations. Drops the latest one if its record is missing from the log, which
     /// happens after a crash between saving the configuration and writing the record. `isListed` returns true if
@@ -56,7 +54,7 @@ public final class ConfigurationHistory {
         this.isListed = isListed;
         this.membership = membership;
         file = DuplicatedValue.open(memory, FILE);
-        settled = initialConfiguration(membership);
+        known = KnownConfigurations.of(initialConfiguration(membership));
         if (file.value().isPresent()) read(file.value().get());
         // Allocate the file now, because the disk may be full when the voters change.
         else save();
@@ -93,8 +91,9 @@ public final class ConfigurationHistory {
         try {
             var from = new BigEndianReader(MemorySegment.ofArray(stored));
             int count = from.getByte();
-            settled = checked(LoggedConfiguration.read(from));
-            if (count > 1) latest = Optional.of(checked(LoggedConfiguration.read(from)));
+            var settled = checked(LoggedConfiguration.read(from));
+            known = new KnownConfigurations<>(
+                    settled, count > 1 ? Optional.of(checked(LoggedConfiguration.read(from))) : Optional.empty());
         } catch (MalformedMemberMessageException e) {
             throw new IOException("the configuration file is damaged: " + e.getMessage(), e);
         }
@@ -103,12 +102,12 @@ public final class ConfigurationHistory {
     /// Returns true if this member knows the voting configuration. A member whose data directory was replaced does
     /// not, until another member sends it.
     public boolean isKnown() {
-        return latest.isPresent() || settled.isKnown();
+        return known.latest().isPresent() || known.settled().isKnown();
     }
 
     /// Returns the configuration in effect on this member, committed or not.
     public VotingConfiguration voting() {
-        return latest.orElse(settled).voting();
+        return known.current().voting();
     }
 
     /// Describes the current configuration for log messages.
@@ -145,7 +144,7 @@ public final class ConfigurationHistory {
     /// Returns the node name that the configuration records for a voter; empty if `number` is not a voter, or its
     /// name is unknown.
     private String voterName(int number) {
-        var now = latest.orElse(settled);
+        var now = known.current();
         return now.voting().contains(number) && number < now.names().size()
                 ? now.names().get(number)
                 : "";
@@ -153,7 +152,7 @@ public final class ConfigurationHistory {
 
     /// Returns the newest configuration known to be committed, which may be sent to other members.
     public LoggedConfiguration committed(long safeEnd) {
-        return latest.filter(newer -> newer.voting().end() <= safeEnd).orElse(settled);
+        return known.committed(safeEnd);
     }
 
     /// Returns the members whose votes and replicas count, according to the committed configuration.
@@ -183,11 +182,7 @@ public final class ConfigurationHistory {
     /// Applies a configuration whose record was appended and ends at `end`. Durable on return.
     public void appended(LoggedConfiguration record, long end) throws IOException {
         var next = new LoggedConfiguration(record.term(), record.voting().endingAt(end), record.names());
-        // The log is only catching up with a configuration that was already received.
-        if (!next.isNewerThan(settled)) return;
-        latest.filter(before -> before.voting().end() < end).ifPresent(before -> settled = before);
-        latest = Optional.of(checked(next));
-        save();
+        var _ = become(known.appended(next));
     }
 
     /// Applies the configurations among the replicated `records`, which were appended at `position`.
@@ -205,19 +200,28 @@ public final class ConfigurationHistory {
 
     /// Reverts the latest configuration if its record ends beyond `logEnd`. Returns true if it was reverted.
     public boolean truncateTo(long logEnd) throws IOException {
-        if (latest.isEmpty() || latest.get().voting().end() <= logEnd) return false;
-        latest = Optional.empty();
-        save();
-        return true;
+        return become(known.truncatedTo(logEnd));
+    }
+
+    /// Reverts a configuration that must not outlive this log, which is committed up to `safeEnd`, and is about to be
+    /// replaced by an empty one at `position`. Returns true if it was reverted.
+    public boolean beforeReset(long position, long safeEnd) throws IOException {
+        return become(known.beforeReset(position, safeEnd));
     }
 
     /// Adopts a configuration that another member reports as committed, if it is newer. Returns true if the
     /// configuration in effect has changed.
     public boolean learn(LoggedConfiguration reported) throws IOException {
-        if (!reported.isNewerThan(settled)) return false;
-        boolean isChanged = latest.isEmpty() || reported.isNewerThan(latest.get());
-        settled = checked(reported);
-        if (isChanged) latest = Optional.empty();
+        return become(known.learned(reported));
+    }
+
+    /// Checks and saves `next` if it differs. Returns true if the configuration in effect has changed.
+    private boolean become(KnownConfigurations<LoggedConfiguration> next) throws IOException {
+        if (next.equals(known)) return false;
+        for (var configuration : List.of(next.settled(), next.current()))
+            if (!known.contains(configuration)) checked(configuration);
+        boolean isChanged = !next.current().equals(known.current());
+        known = next;
         save();
         return isChanged;
     }
@@ -238,9 +242,10 @@ public final class ConfigurationHistory {
     }
 
     private void save() throws IOException {
-        var to = new BigEndianWriter(DuplicatedValue.MAX_BYTES).putByte(latest.isPresent() ? 2 : 1);
-        settled.write(to);
-        latest.ifPresent(newer -> newer.write(to));
+        var to = new BigEndianWriter(DuplicatedValue.MAX_BYTES)
+                .putByte(known.latest().isPresent() ? 2 : 1);
+        known.settled().write(to);
+        known.latest().ifPresent(newer -> newer.write(to));
         file.write(to.written().toArray(ValueLayout.JAVA_BYTE));
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.follower;
 
+import io.trijet.consensus.SnapshotRule;
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
 import io.trijet.environment.NodeId;
@@ -10,8 +11,8 @@ import io.trijet.replication.log.ColdRetry;
 import io.trijet.replication.member.MemberParts;
 import io.trijet.replication.member.ReplicaContext;
 import io.trijet.replication.snapshot.SnapshotReceiver;
-import io.trijet.replication.snapshot.SnapshotRule;
 import io.trijet.replication.state.HardStateStore;
+import io.trijet.replication.wire.LogOutlines;
 import io.trijet.replication.wire.MemberMessage.Align;
 import io.trijet.replication.wire.MemberMessage.Aligned;
 import io.trijet.replication.wire.MemberMessage.Append;
@@ -357,10 +358,18 @@ public final class AppendReceiver {
     }
 
     private boolean isForThisLog(InstallSnapshot piece) {
-        var local = parts.local();
-        return context.stateOf(from)
-                .filter(sender -> SnapshotRule.fits(piece, sender, local.log(), local.safeEnd()))
-                .isPresent();
+        var sender = context.stateOf(from).map(LogOutlines::of);
+        if (sender.isEmpty()) return false;
+        var log = parts.local().log();
+        var offer = new SnapshotRule.Offer(
+                piece.at().position(), piece.stateAt().position(), sender.get().history());
+        // The sender sees only the latest terms, and would repeat a snapshot that older ones make unnecessary.
+        var history = LogOutlines.reportedHistory(log);
+        return SnapshotRule.fits(
+                offer,
+                history,
+                log.lastPoint().equals(piece.at()),
+                parts.local().safeEnd());
     }
 
     private void take(InstallSnapshot piece) throws IOException {
@@ -440,8 +449,8 @@ public final class AppendReceiver {
     /// starting point. This happens if delayed records arrive after the leader has decided to send the snapshot.
     private boolean isOvertaken(LogPoint at) throws IOException {
         var log = parts.local().log();
-        boolean isHeld = at.position() >= log.startPosition()
-                && at.position() < parts.local().safeEnd();
+        boolean isHeld = SnapshotRule.hasCommittedPast(
+                at.position(), log.startPosition(), parts.local().safeEnd());
         try {
             return isHeld
                     && CachedReads.blocking(() -> log.pointAt(at.position())).equals(at);

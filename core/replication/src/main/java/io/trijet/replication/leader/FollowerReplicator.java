@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.leader;
 
+import io.trijet.consensus.SnapshotRule;
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
 import io.trijet.environment.NodeId;
@@ -9,9 +10,9 @@ import io.trijet.replication.log.ColdRetry;
 import io.trijet.replication.log.ReplicatedLog;
 import io.trijet.replication.member.MemberParts;
 import io.trijet.replication.member.ReplicaContext;
-import io.trijet.replication.snapshot.SnapshotRule;
 import io.trijet.replication.snapshot.SnapshotSender;
 import io.trijet.replication.state.HardStateStore;
+import io.trijet.replication.wire.LogOutlines;
 import io.trijet.replication.wire.MemberMessage;
 import io.trijet.replication.wire.MemberMessage.Align;
 import io.trijet.replication.wire.MemberMessage.Aligned;
@@ -231,9 +232,8 @@ public final class FollowerReplicator {
 
     private void align(MemberMessage.State state) throws IOException, ColdReadException {
         var log = parts.local().log();
-        var common = SnapshotRule.commonPosition(log, log.terms(), state);
-        if (common.isEmpty() && SnapshotRule.divergesAt(log.pointAt(log.startPosition()), state))
-            common = OptionalLong.of(log.startPosition());
+        long startTerm = log.pointAt(log.startPosition()).term();
+        var common = SnapshotRule.continuation(LogOutlines.history(log), startTerm, LogOutlines.of(state));
         sharedEnd = OptionalLong.of(common.orElse(0));
         // Adopt the follower's safe end as far as both logs match. A checkpoint that the follower needs may be
         // impossible without it.

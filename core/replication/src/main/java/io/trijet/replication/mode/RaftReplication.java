@@ -372,13 +372,9 @@ final class RaftReplication extends ReplicatedMember {
         if (isChanged) raft.votersChanged();
     }
 
-    /// Reverts an uncommitted configuration below the new log, which would otherwise pass for committed. If the
-    /// others did commit it, they report it with their handshakes. One above `position` is reverted after the
-    /// reset, like any whose record is missing.
     @Override
     public void beforeLogReset(long position) throws IOException {
-        if (configurations.voting().end() > position) return;
-        if (configurations.truncateTo(local.advertisedSafeEnd())) raft.votersChanged();
+        if (configurations.beforeReset(position, local.advertisedSafeEnd())) raft.votersChanged();
     }
 
     @Override

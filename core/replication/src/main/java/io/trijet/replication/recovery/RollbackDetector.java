@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.recovery;
 
+import io.trijet.consensus.RollbackRule;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.FlushMode;
 import io.trijet.replication.Leadership;
@@ -175,10 +176,10 @@ public final class RollbackDetector {
     }
 
     private boolean isKnown(DirectoryState remembered) {
-        boolean hasTerm = remembered.term() <= parts.store().remembered().term();
-        boolean hasLog =
-                !keepsLog() || remembered.position() <= parts.local().log().end();
-        return runs.hasSeen(remembered.run(), remembered.runId()) && hasTerm && hasLog;
+        var own = new RollbackRule.Reached(
+                parts.store().remembered().term(), parts.local().log().end());
+        var reported = new RollbackRule.Reached(remembered.term(), remembered.position());
+        return !RollbackRule.isOlderCopy(own, reported, runs.hasSeen(remembered.run(), remembered.runId()), keepsLog());
     }
 
     /// Returns true if missing committed records would prove that the data directory was rolled back. That requires

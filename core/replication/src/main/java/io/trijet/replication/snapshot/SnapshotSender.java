@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.snapshot;
 
+import io.trijet.consensus.SnapshotRule;
 import io.trijet.environment.NodeId;
+import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.member.MemberParts;
 import io.trijet.replication.member.ReplicaContext;
 import io.trijet.replication.state.HardStateStore;
+import io.trijet.replication.wire.LogOutlines;
 import io.trijet.replication.wire.MemberMessage.InstallSnapshot;
 import io.trijet.replication.wire.MemberMessage.SnapshotReceived;
 import io.trijet.replication.wire.MemberMessage.State;
@@ -62,9 +65,9 @@ public final class SnapshotSender {
         boolean isUsable = latest.isPresent() && latest.get().position() >= start;
         if (!isUsable && start > 0) return Optional.empty();
         var stateAt = log.pointAt(isUsable ? latest.get().position() : 0);
-        var mode = parts.channel().identity().mode();
+        boolean isAsync = parts.channel().identity().mode() == ReplicationMode.ASYNC;
         long lossy = parts.store().remembered().lossy();
-        var at = SnapshotRule.mayBeginAt(start, member, mode, lossy) ? log.pointAt(start) : stateAt;
+        var at = SnapshotRule.mayBeginAt(start, LogOutlines.of(member), isAsync, lossy) ? log.pointAt(start) : stateAt;
         return Optional.of(
                 new HardStateStore.Snapshot(at, stateAt, isUsable ? latest.get().state() : NO_STATE));
     }
@@ -76,8 +79,8 @@ public final class SnapshotSender {
             throws IOException {
         var latest = parts.checkpoints().latest();
         boolean isUsable = latest.isPresent()
-                && latest.get().position()
-                        >= Math.max(start, parts.local().log().startPosition());
+                && SnapshotRule.suppliesState(
+                        latest.get().position(), parts.local().log().startPosition(), start);
         if (!isUsable) return Optional.empty();
         var stateAt = parts.local().log().pointAt(latest.get().position());
         return Optional.of(new HardStateStore.Snapshot(at, stateAt, latest.get().state()));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.wire;
 
+import io.trijet.consensus.KnownConfigurations;
 import io.trijet.consensus.MemberSet;
 import io.trijet.consensus.VotingConfiguration;
 import io.trijet.replication.Membership;
@@ -20,7 +21,8 @@ import java.util.List;
 ///  on disk and to others, before that:  term 8, end 8
 ///  a set:                               4 for each 31 numbers, a bit for each; the highest bit says that more follow
 /// ```
-public record LoggedConfiguration(long term, VotingConfiguration voting, List<String> names) {
+public record LoggedConfiguration(long term, VotingConfiguration voting, List<String> names)
+        implements KnownConfigurations.Entry<LoggedConfiguration> {
     private static final int WORD_NUMBERS = Integer.SIZE - 1;
     private static final int MAX_WORDS = Math.ceilDiv(VotingConfiguration.MAX_NUMBERS, WORD_NUMBERS);
 
@@ -32,6 +34,7 @@ public record LoggedConfiguration(long term, VotingConfiguration voting, List<St
         names = List.copyOf(names);
     }
 
+    @Override
     public boolean isNewerThan(LoggedConfiguration other) {
         if (!other.isKnown() || !isKnown()) return isKnown();
         return term == other.term ? voting.end() > other.voting.end() : term > other.term;

@@ -93,12 +93,7 @@ public sealed interface MemberMessage {
         /// Returns the term of the record that ends at `position`, which the log must hold. Empty if the listed
         /// terms do not reach back that far.
         public OptionalLong termBefore(long position) {
-            boolean isListed = terms.isEmpty() || terms.getFirst().position() <= position;
-            if (isListed && position == start.position()) return OptionalLong.of(start.term());
-            return terms.stream()
-                    .filter(term -> term.position() < position)
-                    .mapToLong(TermStart::term)
-                    .max();
+            return LogOutlines.of(this).termBefore(position);
         }
     }
 
