@@ -113,7 +113,8 @@ public record NodeParts(
                 new NodeRoutes(
                         leads, leaders, addresses, new GrpcAddresses(config), new ForeignBrokers(config, environment)),
                 new NodeClients(
-                        new SharedMemberships(new LapsedSubscriptions(environment, first)),
+                        new SharedMemberships(
+                                new LapsedSubscriptions(environment.clock(), environment.memory(), first)),
                         new ProducerRoster(new PushPermissions(access)),
                         new ClientOutbox(first)),
                 new ClusterState(

@@ -2,9 +2,10 @@
 package io.trijet.dispatch.client;
 
 import io.trijet.dispatch.client.SharedMemberships.Members;
-import io.trijet.environment.Environment;
+import io.trijet.environment.Clock;
 import io.trijet.environment.Lane;
 import io.trijet.environment.MemoryAccount;
+import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.body.MessageModel;
 import java.util.Map;
@@ -29,28 +30,32 @@ public final class LapsedSubscriptions {
 
     private record Lapsed(Members members, long bytes, Lane.Timer expiry) {}
 
-    private final Environment environment;
+    private final Clock clock;
     private final Lane lane;
     private final MemoryAccount memory;
     private final Map<String, Lapsed> byGroup = new ConcurrentHashMap<>();
 
     /// Creates an empty table. `lane` is the first shard's lane.
-    public LapsedSubscriptions(Environment environment, Lane lane) {
-        this.environment = environment;
+    public LapsedSubscriptions(Clock clock, MemoryBudget budget, Lane lane) {
+        this.clock = clock;
         this.lane = lane;
-        memory = environment.memory().open(MemoryShare.CLIENTS);
+        memory = budget.open(MemoryShare.CLIENTS);
     }
 
     /// Called when a group's members have changed. `now` is null if none is left.
     void changed(String group, Members before, @Nullable Members now) {
         if (before.first().model() != MessageModel.BROADCASTING || covers(now, before)) return;
-        var earlier = of(group);
-        var kept = earlier != null && covers(earlier, before) ? earlier : before;
-        forget(group);
+        var earlier = byGroup.get(group);
+        var kept = earlier != null && covers(earlier.members, before) ? earlier.members : before;
+        // The entry stays in the table until it is replaced, because other lanes read it meanwhile.
+        if (earlier != null) release(earlier);
         long bytes = bytesOf(group, kept);
-        if (!memory.hasRoom(bytes + memory.heldBytes())) return;
+        if (!memory.hasRoom(bytes + memory.heldBytes())) {
+            byGroup.remove(group);
+            return;
+        }
         memory.reserve(bytes);
-        var expiry = lane.at(environment.clock().nanos() + KEPT_NANOS, () -> forget(group));
+        var expiry = lane.at(clock.nanos() + KEPT_NANOS, () -> forget(group));
         byGroup.put(group, new Lapsed(kept, bytes, expiry));
     }
 
@@ -82,7 +87,10 @@ public final class LapsedSubscriptions {
 
     private void forget(String group) {
         var lapsed = byGroup.remove(group);
-        if (lapsed == null) return;
+        if (lapsed != null) release(lapsed);
+    }
+
+    private void release(Lapsed lapsed) {
         lapsed.expiry.cancel();
         memory.release(lapsed.bytes);
     }

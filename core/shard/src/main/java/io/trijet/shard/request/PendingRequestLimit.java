@@ -1,16 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.request;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 
 /// Limits the number and total size of requests that wait on a node. Thread-safe.
 public final class PendingRequestLimit {
+    /// The waiting requests. Both numbers change in one step, so that no lane decides on half of another's change.
+    private record Held(int count, long bytes) {}
+
     private final String what;
     private final int maxCount;
     private final long maxBytes;
-    private final AtomicInteger count = new AtomicInteger();
-    private final AtomicLong bytes = new AtomicLong();
+    private final AtomicReference<Held> held = new AtomicReference<>(new Held(0, 0));
 
     /// Creates a limit. Error messages refer to its two bounds as the settings `max-<what>` and `max-<what>-bytes`.
     public PendingRequestLimit(String what, int maxCount, long maxBytes) {
@@ -27,21 +29,26 @@ public final class PendingRequestLimit {
     /// Acquires capacity for a request of this size, or returns false if that would exceed a bound. Always succeeds
     /// if no other request is waiting.
     public boolean tryAcquire(long size) {
-        int others = count.getAndIncrement();
-        long before = bytes.getAndAdd(size);
-        if (others == 0 || (others < maxCount && before + size <= maxBytes)) return true;
-        release(size);
-        return false;
+        while (true) {
+            var before = held();
+            var after = new Held(before.count + 1, before.bytes + size);
+            boolean fits = before.count == 0 || (after.count <= maxCount && after.bytes <= maxBytes);
+            if (!fits) return false;
+            if (held.compareAndSet(before, after)) return true;
+        }
     }
 
     /// Releases the capacity acquired for a request of this size.
     public void release(long size) {
-        count.decrementAndGet();
-        bytes.addAndGet(-size);
+        held.updateAndGet(before -> new Held(before.count - 1, before.bytes - size));
     }
 
     public int count() {
-        return count.get();
+        return held().count;
+    }
+
+    private Held held() {
+        return Objects.requireNonNull(held.get());
     }
 
     /// Returns the reason to give when a request exceeds the limit and its connection is closed. Closing makes
