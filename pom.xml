@@ -89,6 +89,7 @@
     <tomcat.version>11.0.29</tomcat.version>
     <helm-java.version>0.0.21</helm-java.version>
     <jazzer.version>0.30.0</jazzer.version>
+    <lincheck.version>3.7</lincheck.version>
     <jacoco.version>0.8.16</jacoco.version>
 
     <errorprone.version>2.51.0</errorprone.version>
@@ -160,6 +161,7 @@
       <dependency><groupId>org.apache.tomcat.embed</groupId><artifactId>tomcat-embed-core</artifactId><version>${tomcat.version}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>jcl-over-slf4j</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer</artifactId><version>${jazzer.version}</version></dependency>
+      <dependency><groupId>org.jetbrains.lincheck</groupId><artifactId>lincheck</artifactId><version>${lincheck.version}</version></dependency>
     </dependencies>
   </dependencyManagement>
 

@@ -13,5 +13,12 @@
     <dependency><groupId>io.trijet</groupId><artifactId>protocol</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>io.trijet</groupId><artifactId>world</artifactId><scope>test</scope></dependency>
+    <dependency>
+      <groupId>org.jetbrains.lincheck</groupId><artifactId>lincheck</artifactId><scope>test</scope>
+      <exclusions>
+        <!-- AssertJ brings a newer one, which can read the classes of Java 25. -->
+        <exclusion><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId></exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 </project>

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/// A child JVM that runs seeds and tests in a module's directory (`MutantWorker`). It is replaced when the module
-/// changes or a request does not finish, and exits when its parent does. Owned by one thread.
+/// A child JVM that runs seeds and tests in a module's directory (`MutantWorker`). It is replaced when its class
+/// path changes or a request does not finish, and exits when its parent does. Owned by one thread.
 final class MutantJvm {
     private static final List<String> OPTIONS = List.of(
             "-ea",
@@ -31,19 +31,20 @@ final class MutantJvm {
             "--sun-misc-unsafe-memory-access=allow");
 
     private final MutantBuild build;
-    private String currentModule = "";
+    private List<String> startedFor = List.of();
     private @Nullable Process process;
 
     MutantJvm(MutantBuild build) {
         this.build = build;
     }
 
-    /// Returns the exit code of a request, whose first field is its log file.
-    int run(String module, List<String> request, long deadlineNanos)
+    /// Returns the exit code of a request, whose first field is its log file. `firstClasses` is a directory that
+    /// precedes the module's class path, or empty.
+    int run(String module, String firstClasses, List<String> request, long deadlineNanos)
             throws IOException, InterruptedException, TimeoutException {
-        if (!module.equals(currentModule)) stop();
-        currentModule = module;
-        if (process == null) process = start(module);
+        if (!List.of(module, firstClasses).equals(startedFor)) stop();
+        startedFor = List.of(module, firstClasses);
+        if (process == null) process = start(module, firstClasses);
         process.outputWriter(StandardCharsets.UTF_8)
                 .append(String.join("\t", request) + "\n")
                 .flush();
@@ -67,8 +68,9 @@ final class MutantJvm {
         process = null;
     }
 
-    private Process start(String module) throws IOException {
+    private Process start(String module, String firstClasses) throws IOException {
         var classPath = new StringJoiner(File.pathSeparator);
+        if (!firstClasses.isEmpty()) classPath.add(firstClasses);
         for (var entry : build.classPath(module)) classPath.add(entry.toString());
         classPath.add(build.classPath("simulation").getFirst().toString());
         var command = new ArrayList<>(OPTIONS);

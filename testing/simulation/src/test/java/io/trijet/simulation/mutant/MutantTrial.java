@@ -114,9 +114,11 @@ final class MutantTrial {
     private boolean passes(String patchedClasses, List<String> command)
             throws IOException, InterruptedException, TimeoutException {
         logCount++;
-        var request = new ArrayList<>(List.of(log().toString(), patchedClasses));
+        // Lincheck instruments only the classes of the JVM's own class path, not copies in another class loader.
+        boolean needsClassPath = !patch.isForSeeds() && selection()[0].endsWith("RaceTest");
+        var request = new ArrayList<>(List.of(log().toString(), needsClassPath ? "" : patchedClasses));
         request.addAll(command);
-        return jvm.run(patch.module(), request, deadlineNanos) == 0;
+        return jvm.run(patch.module(), needsClassPath ? patchedClasses : "", request, deadlineNanos) == 0;
     }
 
     /// Finds the failure in the last log.
