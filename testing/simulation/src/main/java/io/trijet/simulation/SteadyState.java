@@ -34,6 +34,9 @@ final class SteadyState {
     private final QueueId queue;
     private final BlockingClient client;
     private final long segmentBytes;
+    /// The log's end after the previous period's traffic. Later records, which may have sealed another segment, are
+    /// still too young to expire at the end of this period.
+    private long filledEnd;
 
     SteadyState(ScenarioCluster stage, Deadlines deadlines, QueueId queue) {
         this.stage = stage;
@@ -68,8 +71,9 @@ final class SteadyState {
     /// passes that deletion takes.
     private void passPeriod() {
         long firstOffset = client.maxOffset(queue);
-        long end = positions(stage.leader(queue.broker())).end();
+        long end = filledEnd;
         client.fill(queue, 2);
+        filledEnd = positions(stage.leader(queue.broker())).end();
         // If the power fails before a segment's date is on disk, its age counts from the restart.
         stage.pass(1_000);
         deadlines.advanceTo(stage.world.nanos() + PERIOD.toNanos());
