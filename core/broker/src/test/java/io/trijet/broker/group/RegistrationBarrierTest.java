@@ -80,6 +80,17 @@ final class RegistrationBarrierTest {
     }
 
     @Test
+    void waiting_pulls_are_answered_when_a_shutdown_begins() {
+        var pulls = pull(3, "*", Response.NO_BODY);
+        assertThat(waitingCount(pulls)).isEqualTo(3);
+
+        follower.lane().post(() -> follower.broker().drain(() -> {}));
+        world.world.runFor(100 * MILLI);
+
+        assertThat(waitingCount(pulls)).isZero();
+    }
+
+    @Test
     void an_ordinary_pull_waits_although_the_share_is_full() {
         memory().open(MemoryShare.POLLS).set(memory().limitBytes(MemoryShare.POLLS));
 
