@@ -30,6 +30,9 @@ final class DaysScenario {
     /// The tolerance for events that a periodic task triggers.
     private static final Duration SOON = Duration.ofSeconds(45);
 
+    /// The time without renewal after which a queue lock is deleted.
+    private static final Duration ABANDONED = Duration.ofMinutes(5);
+
     private final ScenarioCluster stage;
     private final Deadlines deadlines;
     private final BlockingClient client;
@@ -44,6 +47,7 @@ final class DaysScenario {
         stage.form();
         var diary = stage.createQueue("diary", "", GROUP);
         expectSilentClientToExpire();
+        expectAbandonedLockToBeDeleted();
         expectTransactionToBeGivenUp();
         expectReceiptToExpire();
         expectRetries();
@@ -54,6 +58,7 @@ final class DaysScenario {
         deadlines.expect("the log is deleted", Duration.ofDays(3), SOON, () -> client.minOffset(diary) > 0);
         deadlines.awaitAll();
         new SteadyState(stage, deadlines, diary).check();
+        new LastingClockJump(stage).check(diary);
         stage.finish();
         stage.cluster.situations().met(Situation.DAYS_PASSED);
     }
@@ -74,6 +79,21 @@ final class DaysScenario {
                 expiry,
                 SOON,
                 () -> client.call(node, list).code() != ResponseCode.SUCCESS);
+    }
+
+    private void expectAbandonedLockToBeDeleted() {
+        var queue = stage.createQueue("ordered", "", "crashed");
+        client.succeed(queue.broker(), ClientRequests.lock(RequestCode.LOCK_BATCH_MQ, "crashed", "owner", queue));
+        deadlines.stayAwake(ABANDONED);
+        deadlines.expect(
+                "the lock of a crashed consumer is deleted",
+                ABANDONED,
+                SOON,
+                () -> SimulatedCluster.shard(stage.leader(queue.broker()), queue.broker())
+                        .orElseThrow()
+                        .state()
+                        .lockedQueues("crashed")
+                        .isEmpty());
     }
 
     private void expectTransactionToBeGivenUp() {
