@@ -91,7 +91,7 @@ final class ConfigurationFiles implements SettingsReader {
     private Settings common(StorageConfig storage) {
         var usual = SimulatedUsers.enforced(Settings.defaults(storage, plan.flush()), plan);
         var limits = usual.limits()
-                .with(Limit.MAX_PENDING_TRANSACTIONS, 1000)
+                .with(Limit.MAX_PENDING_TRANSACTIONS, plan.faults().contains(Fault.DRILLS) ? 10_000 : 1000)
                 .with(Limit.REPAIR_AFTER, REPAIR_AFTER)
                 .with(Limit.ARCHIVE_GRACE, SharedArchive.grace(plan))
                 // Do not add shards automatically: the plan determines them.

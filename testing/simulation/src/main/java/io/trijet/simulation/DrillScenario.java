@@ -28,7 +28,13 @@ final class DrillScenario {
                 new QuotaDrill(stage),
                 new StatisticsDrill(stage),
                 new MembershipDrill(stage),
-                new SessionDrill(stage)));
+                new SessionDrill(stage),
+                new DecisionDrill(stage),
+                new BacklogDrill(stage),
+                new LimitDrill(stage)));
+        if (cluster.plan().keeping().isShort())
+            drills.addAll(List.of(new RecreationDrill(stage), new ExpiryDrill(stage)));
+        if (cluster.members().size() > 2) drills.add(new CorruptionDrill(stage));
         if (stage.has(Fault.USERS)) drills.add(new AccessDrill(stage));
         Collections.shuffle(drills, stage.chance);
         drills.forEach(Drill::run);

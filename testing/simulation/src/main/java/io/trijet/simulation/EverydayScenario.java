@@ -51,7 +51,7 @@ final class EverydayScenario {
         groups = Stream.of(EverydayGroup.Kind.values())
                 .map(kind -> new EverydayGroup(stage, balancer, kind, this::report))
                 .toList();
-        var library = stage.any(List.of(RemotingLibrary.values()));
+        var library = stage.any(List.of(RemotingLibrary.JAVA_4_9, RemotingLibrary.JAVA_5_5));
         producer = new EverydayProducer(
                 new RemotingInstance(cluster, balancer, "producer", library), cluster.situations(), this::sent);
         actions = new EverydayActions(stage, balancer, producer, groups);

@@ -171,6 +171,7 @@ enum Fault {
                 || this == VERSION_5
                 || this == USERS
                 || this == FAILING_CONSUMERS
+                || this == OTHER_CLIENTS
                 || this == ZONES
                 || this == LOST_MAJORITY;
     }
@@ -182,7 +183,8 @@ enum Fault {
                 || this == VERSION_5
                 || this == USERS
                 || this == ADD_SHARD
-                || this == FAILING_CONSUMERS;
+                || this == FAILING_CONSUMERS
+                || this == OTHER_CLIENTS;
     }
 
     /// Returns true if this fault changes retention settings, which matters only in runs where retention deletes
@@ -222,7 +224,7 @@ enum Fault {
             case POWER_CUT, BLACKOUT, CRASH_IN_CALL, FORCE_ERROR, WRITE_ERROR, DISK_FULL -> keepsPages;
             // Other modes have no bound on a diverged tail. If it fills a disk, an operator must make room to save it.
             case SMALL_DISKS -> (mode == ReplicationMode.RAFT || mode == ReplicationMode.SINGLE) && keepsPages;
-            case FAILING_CONSUMERS, FLOOD, DAYS, DRILLS, APPLICATIONS ->
+            case FAILING_CONSUMERS, OTHER_CLIENTS, FLOOD, DAYS, DRILLS, APPLICATIONS ->
                 (mode == ReplicationMode.RAFT || mode == ReplicationMode.SINGLE) && flush == FlushMode.SYNC;
             case SLOW, SLOW_WORK, LASTING_CUT -> mode == ReplicationMode.RAFT;
             case CUT, ISOLATE, RESET, STAY_AWAY, OLD_CONFIG, PROMOTE -> mode != ReplicationMode.SINGLE;
@@ -247,7 +249,6 @@ enum Fault {
                     AIMED,
                     SMALL_HEAPS,
                     GREEDY_CLIENTS,
-                    OTHER_CLIENTS,
                     SMALL_SIZES,
                     LOW_LIMITS,
                     FOCUSED,

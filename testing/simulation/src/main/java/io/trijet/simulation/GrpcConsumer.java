@@ -158,25 +158,34 @@ final class GrpcConsumer {
 
     /// Forwards a message to the dead-letter queue after its last failed attempt. Retries until the call succeeds.
     void deadLetter(Message message) {
+        deadLetter(message, () -> {});
+    }
+
+    void deadLetter(Message message, Runnable whenEnded) {
         var request = ForwardMessageToDeadLetterQueueRequest.newBuilder()
                 .setGroup(named(source.group))
                 .setTopic(named(source.topic))
                 .setReceiptHandle(message.getSystemProperties().getReceiptHandle());
         client.call(request.build(), answer -> {
-            if (!answer.is(Code.OK)) client.after(RunPlan.SECOND, () -> deadLetter(message));
+            if (answer.is(Code.OK)) whenEnded.run();
+            else client.after(RunPlan.SECOND, () -> deadLetter(message, whenEnded));
         });
     }
 
     /// Reports a failed attempt, so that the message is redelivered after the delay.
     void fail(Message message, long delayMillis) {
+        fail(message, delayMillis, () -> {});
+    }
+
+    void fail(Message message, long delayMillis, Runnable whenEnded) {
         var request = ChangeInvisibleDurationRequest.newBuilder()
                 .setGroup(named(source.group))
                 .setTopic(named(source.topic))
                 .setReceiptHandle(message.getSystemProperties().getReceiptHandle())
                 .setInvisibleDuration(Times.duration(delayMillis));
         client.call(request.build(), answer -> {
-            if (!answer.is(Code.OK) && !answer.is(Code.INVALID_RECEIPT_HANDLE))
-                client.after(RunPlan.SECOND, () -> fail(message, delayMillis));
+            if (answer.is(Code.OK) || answer.is(Code.INVALID_RECEIPT_HANDLE)) whenEnded.run();
+            else client.after(RunPlan.SECOND, () -> fail(message, delayMillis, whenEnded));
         });
     }
 }

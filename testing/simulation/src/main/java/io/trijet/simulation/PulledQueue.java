@@ -13,7 +13,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /// A queue that is assigned to a `RemotingConsumerProcess`: its pulls, its offset and, in an ordered group, its lock
-/// (RocketMQ: `ProcessQueue`). The listener takes no time, or hangs. Owned by the simulator's thread.
+/// (RocketMQ: `ProcessQueue`). The listener takes no time, hangs, or runs in `ListenerCalls`. Owned by the simulator's
+/// thread.
 ///
 /// Only the offset in the client's offset store is ever committed. A start that the client's policy has chosen is not
 /// in the store. A push consumer updates it when the listener returns, or a pull is empty and nothing is cached; a lite
@@ -32,6 +33,7 @@ final class PulledQueue {
     private final LongSupplier subscriptionVersion;
     private final ArrayDeque<StoredMessage> cached = new ArrayDeque<>();
     private final Consumer<PulledQueue> whenMoved;
+    private final Optional<ListenerCalls> calls;
     private OptionalLong storedOffset;
     private OptionalLong consumedOffset = OptionalLong.empty();
     private long pullOffset;
@@ -55,6 +57,10 @@ final class PulledQueue {
         this.queue = queue;
         this.subscriptionVersion = subscriptionVersion;
         client = requests.client();
+        calls = requests.settings()
+                .listener()
+                .map(listener -> new ListenerCalls(
+                        requests, queue.broker(), listener, offset -> storedOffset = OptionalLong.of(offset)));
         pullOffset = start.offset();
         storedOffset = start.isStored() ? OptionalLong.of(pullOffset) : OptionalLong.empty();
         lastPullMillis = ClientRequests.wallMillis(client.world);
@@ -80,15 +86,19 @@ final class PulledQueue {
     }
 
     private void advance(Frame response) {
-        cached.addAll(ClientRequests.messages(response));
+        var filter = requests.settings().filter(queue.topic());
+        for (var message : ClientRequests.messages(response))
+            if (filter.passesClient(message.properties()))
+                calls.ifPresentOrElse(running -> running.submit(message), () -> cached.add(message));
         pullOffset = SimulatedConsumer.number(response, "nextBeginOffset");
-        if (isPush() && response.code() == ResponseCode.PULL_OFFSET_MOVED) {
+        if (isPush() && response.code() == ResponseCode.PULL_OFFSET_MOVED && !client.library.pullsOnAtMovedOffset()) {
             drop();
             storedOffset = OptionalLong.of(pullOffset);
             whenMoved.accept(this);
             return;
         }
-        if (isPush() && cached.isEmpty()) storedOffset = OptionalLong.of(pullOffset);
+        if (isPush() && cached.isEmpty() && calls.map(ListenerCalls::isIdle).orElse(true))
+            storedOffset = OptionalLong.of(pullOffset);
         consume();
         client.after(0, this::pull);
     }
@@ -155,6 +165,7 @@ final class PulledQueue {
     /// Stops pulling and consuming.
     void drop() {
         if (checks.isOrdered) onLockResult(false);
+        calls.ifPresent(ListenerCalls::drop);
         isDropped = true;
     }
 }

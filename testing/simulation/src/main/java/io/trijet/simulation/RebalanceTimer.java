@@ -3,7 +3,7 @@ package io.trijet.simulation;
 
 import java.util.function.Consumer;
 
-/// Decides when a Java remoting client rebalances: on a wake-up, or 20 s after the last time (RocketMQ:
+/// Decides when a remoting client rebalances: on a wake-up, or 20 s after the last time (RocketMQ:
 /// `RebalanceService`). One rebalance runs at a time. Owned by the simulator's thread.
 final class RebalanceTimer {
     private static final long INTERVAL_MILLIS = 20_000;

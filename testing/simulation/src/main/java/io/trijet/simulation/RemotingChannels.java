@@ -10,7 +10,6 @@ import io.trijet.protocol.HeaderEncoding;
 import io.trijet.protocol.MalformedFrameException;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
-import io.trijet.protocol.name.Language;
 import io.trijet.world.SimulatedConnection;
 import io.trijet.world.World;
 import java.lang.foreign.MemorySegment;
@@ -21,10 +20,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
-/// A Java remoting client's connections to the load balancer, one per shard, and its pending requests (RocketMQ:
-/// `NettyRemotingClient`). Owned by the simulator's thread.
+/// A remoting client's connections to the load balancer or the nodes, one per shard, and its pending requests
+/// (RocketMQ: `NettyRemotingClient`). Owned by the simulator's thread.
 ///
 /// Responses are matched by their opaque alone, on whichever connection they arrive. The end of a connection fails its
 /// requests only if the client notices it; the others wait for their timeouts.
@@ -37,7 +37,7 @@ final class RemotingChannels {
 
     interface Listener {
         /// Called for each request of a broker. Returns the response, if there is one.
-        Optional<Response> asked(Frame request);
+        Optional<Response> asked(String shard, Frame request);
 
         void connected(String shard);
 
@@ -51,7 +51,8 @@ final class RemotingChannels {
     private final World world;
     private final NodeId machine;
     private final RemotingLibrary library;
-    private final SimulatedBalancer balancer;
+    private final NodeSelector nodes;
+    private final UnaryOperator<Frame> signer;
     private final Listener listener;
     private final RandomGenerator chance;
     private final Map<String, Channel> current = new HashMap<>();
@@ -62,22 +63,25 @@ final class RemotingChannels {
     RemotingChannels(
             SimulatedCluster cluster,
             NodeId machine,
+            String clientId,
             RemotingLibrary library,
-            SimulatedBalancer balancer,
+            NodeSelector nodes,
             Listener listener) {
         this.cluster = cluster;
         this.machine = machine;
         this.library = library;
-        this.balancer = balancer;
+        this.nodes = nodes;
+        signer = SimulatedUsers.signer(SimulatedUsers.ADMIN, cluster.plan());
         this.listener = listener;
         world = cluster.world();
-        chance = world.random("channels of " + machine);
+        chance = world.random("channels of " + clientId);
     }
 
-    /// Sends a request for which a thread waits. A timeout closes the connection. `then` receives empty on failure.
+    /// Sends a request for which a thread waits. A timeout usually closes the connection. `then` receives empty on
+    /// failure.
     void call(String shard, SimulatedClient.RequestSpec request, Consumer<Optional<Frame>> then) {
         var channel = channel(shard);
-        invoke(channel, request, world.nanos() + request.timeoutNanos(), channel::close, then);
+        invoke(channel, request, world.nanos() + request.timeoutNanos(), channel::timedOut, then);
     }
 
     /// Sends an asynchronous request, such as a pull. A timeout leaves the connection open.
@@ -147,7 +151,9 @@ final class RemotingChannels {
 
     private Channel channel(String shard) {
         var known = current.get(shard);
-        if (known != null) return known;
+        if (known != null
+                && known.node.filter(node -> nodes.hasMoved(shard, node)).isEmpty()) return known;
+        // The connection to a previous address stays open, as after `GO_AWAY`.
         var channel = new Channel(shard);
         current.put(shard, channel);
         open.add(channel);
@@ -169,8 +175,8 @@ final class RemotingChannels {
         }
 
         void dispatch() {
-            if (!isOpen || balancer.connect(shard, this::reach).isPresent()) return;
-            if (balancer.forwardsPackets()) world.after(RunPlan.MILLI, this::close);
+            if (!isOpen || nodes.connect(shard, this::reach).isPresent()) return;
+            if (nodes.forwardsPackets()) world.after(RunPlan.MILLI, this::close);
             else world.after(REDISPATCH_NANOS, this::dispatch);
         }
 
@@ -193,16 +199,16 @@ final class RemotingChannels {
         }
 
         void write(SimulatedClient.RequestSpec request, int number, int flag) {
-            write(FrameCodec.encode(new Frame(
+            write(FrameCodec.encode(signer.apply(new Frame(
                     HeaderEncoding.JSON,
                     request.code(),
-                    Language.JAVA,
+                    library.language,
                     library.code,
                     number,
                     flag,
                     null,
                     request.fields(),
-                    request.body())));
+                    request.body()))));
         }
 
         private void write(MemorySegment bytes) {
@@ -214,7 +220,9 @@ final class RemotingChannels {
             try {
                 incoming.add(bytes, frame -> {
                     if (frame.isResponse()) complete(frame.opaque(), Optional.of(frame));
-                    else listener.asked(frame).ifPresent(response -> write(FrameCodec.encodeResponse(frame, response)));
+                    else
+                        listener.asked(shard, frame)
+                                .ifPresent(response -> write(FrameCodec.encodeResponse(frame, response)));
                 });
             } catch (MalformedFrameException e) {
                 close();
@@ -241,8 +249,13 @@ final class RemotingChannels {
 
         @Override
         public void reset() {
-            if (balancer.forwardsPackets()) close();
+            if (nodes.forwardsPackets() && library.noticesErrors()) close();
             else closed();
+        }
+
+        void timedOut() {
+            if (library.noticesErrors()) close();
+            else if (library.closesAtTimeout()) disconnect();
         }
 
         /// Closes the connection from the client's side, which fails its pending requests.

@@ -4,7 +4,6 @@ package io.trijet.simulation;
 import io.trijet.protocol.body.ConsumeType;
 import io.trijet.protocol.body.ConsumerRegistration;
 import io.trijet.protocol.body.MessageModel;
-import io.trijet.protocol.body.Subscription;
 import io.trijet.protocol.name.Names;
 import io.trijet.simulation.checker.QueueId;
 import java.util.ArrayList;
@@ -15,8 +14,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/// A process with a concurrent, ordered or lite pull consumer of the Java remoting client, which shares the queues with
-/// its group's other members (RocketMQ: `RebalanceImpl`). Owned by the simulator's thread.
+/// A process with a concurrent, ordered or lite pull consumer of a remoting client, which shares the queues with its
+/// group's other members (RocketMQ: `RebalanceImpl`). Owned by the simulator's thread.
 ///
 /// Another thread of the client renews the locks, so a renewal can meet an unlock. The model makes that frequent.
 final class RemotingConsumerProcess implements ConsumerProcess, RemotingInstance.PushConsumer {
@@ -24,7 +23,7 @@ final class RemotingConsumerProcess implements ConsumerProcess, RemotingInstance
     private static final long COMMIT_MILLIS = 5_000;
     private static final long RENEWAL_MILLIS = 20_000;
     private static final long FIRST_PULL_MILLIS = 500;
-    /// How long version 4.9 keeps a queue whose offset the broker has rejected.
+    /// How long Go and Java 4.9 keep a queue whose offset the broker has rejected.
     private static final long MOVED_MILLIS = 10_000;
 
     private final RemotingInstance client;
@@ -75,7 +74,7 @@ final class RemotingConsumerProcess implements ConsumerProcess, RemotingInstance
                 MessageModel.CLUSTERING,
                 settings.registeredFrom(),
                 topics.stream()
-                        .map(topic -> Subscription.ofTags(topic, Subscription.ALL, subscriptionVersion(topic)))
+                        .map(topic -> settings.filter(topic).subscription(topic, subscriptionVersion(topic)))
                         .toList());
     }
 
@@ -140,8 +139,9 @@ final class RemotingConsumerProcess implements ConsumerProcess, RemotingInstance
                 () -> {
                     for (var held : taken)
                         client.after(client.library.pacesRebalances() ? FIRST_PULL_MILLIS : 0, held::pull);
-                    if (settings.isLitePull() || (surplus.isEmpty() && taken.isEmpty())) then.run();
-                    else announceChange(topic, then);
+                    boolean isAnnounced = !settings.isLitePull() && client.library.announcesRebalances();
+                    if (isAnnounced && !(surplus.isEmpty() && taken.isEmpty())) announceChange(topic, then);
+                    else then.run();
                 });
     }
 

@@ -2,12 +2,13 @@
 package io.trijet.simulation;
 
 import io.trijet.environment.NodeId;
-import io.trijet.protocol.ConsumerRequest;
+import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.body.ConsumerRegistration;
 import io.trijet.protocol.body.Heartbeat;
+import io.trijet.protocol.json.Json;
 import io.trijet.world.World;
 import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
@@ -17,10 +18,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/// One process with the Java remoting client behind the load balancer: its connections, heartbeats and timers
-/// (RocketMQ: `MQClientInstance`). Once it has exited, none of its callbacks runs. Owned by the simulator's thread.
-///
-/// It polls no routes, because those always name the load balancer.
+/// One process with a remoting client: its connections, heartbeats and timers (RocketMQ: `MQClientInstance`). Once it
+/// has exited, none of its callbacks runs. Owned by the simulator's thread.
 final class RemotingInstance implements RemotingChannels.Listener {
     private static final long HEARTBEAT_MILLIS = 30_000;
 
@@ -43,15 +42,28 @@ final class RemotingInstance implements RemotingChannels.Listener {
     private List<String> producerGroups = List.of("CLIENT_INNER_PRODUCER");
     private Optional<PushConsumer> consumer = Optional.empty();
     private Consumer<SimulatedMember> whenSentAway = _ -> {};
+    private BiConsumer<String, Frame> whenChecked = (_, _) -> {};
     private boolean hasExited;
 
+    /// Creates a process behind the load balancer, on a machine of its own. It polls no routes, because those
+    /// always name the load balancer.
     RemotingInstance(SimulatedCluster cluster, SimulatedBalancer balancer, String id, RemotingLibrary library) {
+        this(cluster, new NodeId(id), balancer, id, library);
+    }
+
+    /// Creates a process that follows the routes of its machine.
+    RemotingInstance(SimulatedCluster cluster, PolledRoutes routes, String id, RemotingLibrary library) {
+        this(cluster, routes.machine, routes, id, library);
+    }
+
+    private RemotingInstance(
+            SimulatedCluster cluster, NodeId machine, NodeSelector nodes, String id, RemotingLibrary library) {
         this.id = id;
         this.library = library;
         world = cluster.world();
         chance = world.random("process " + id);
-        shards = cluster.shards();
-        channels = new RemotingChannels(cluster, new NodeId(id), library, balancer, this);
+        shards = cluster.initialShards();
+        channels = new RemotingChannels(cluster, machine, id, library, nodes, this);
     }
 
     void startProducer(String group) {
@@ -77,6 +89,11 @@ final class RemotingInstance implements RemotingChannels.Listener {
         whenSentAway = listener;
     }
 
+    /// Sets the single listener for transaction checks. It also receives the shard of the check's connection.
+    void whenChecked(BiConsumer<String, Frame> listener) {
+        whenChecked = listener;
+    }
+
     /// Sends a heartbeat to one shard after another.
     void sendHeartbeats(Runnable then) {
         inTurn(shards, (shard, next) -> channels.call(shard, heartbeat(), _ -> next.run()), then);
@@ -84,8 +101,8 @@ final class RemotingInstance implements RemotingChannels.Listener {
 
     private SimulatedClient.RequestSpec heartbeat() {
         var consumers = consumer.map(PushConsumer::registration).stream().toList();
-        return ClientRequests.of(
-                new ConsumerRequest.SendHeartbeat(new Heartbeat(id, producerGroups, consumers, 0, false)));
+        var json = LibraryHeartbeats.toJson(library, new Heartbeat(id, producerGroups, consumers, 0, false));
+        return ClientRequests.of(RequestCode.HEART_BEAT, Fields.NONE, Json.writeBytes(json));
     }
 
     /// Unregisters the consumer from one shard after another, and exits.
@@ -105,7 +122,8 @@ final class RemotingInstance implements RemotingChannels.Listener {
     }
 
     @Override
-    public Optional<Response> asked(Frame request) {
+    public Optional<Response> asked(String shard, Frame request) {
+        if (request.code() == RequestCode.CHECK_TRANSACTION_STATE) whenChecked.accept(shard, request);
         if (request.code() == RequestCode.NOTIFY_CONSUMER_IDS_CHANGED) rebalance();
         if (request.code() != RequestCode.GET_CONSUMER_RUNNING_INFO) return Optional.empty();
         return consumer.map(

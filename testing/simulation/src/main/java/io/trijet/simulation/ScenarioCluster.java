@@ -142,6 +142,10 @@ final class ScenarioCluster {
         return results.getFirst();
     }
 
+    void report(Violation violation) {
+        violated.accept(violation);
+    }
+
     Consumer<String> reporter(String check) {
         return what -> violated.accept(new Violation(check, what));
     }

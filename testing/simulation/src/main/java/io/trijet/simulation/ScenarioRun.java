@@ -54,7 +54,7 @@ final class ScenarioRun {
         if (scenario == Fault.FLOOD)
             kinds.addAll(Set.of(Fault.LEAVE, Fault.PAUSE, Fault.CUT, Fault.RESET, Fault.PROMOTE));
         if (scenario == Fault.DRILLS) kinds.addAll(Set.of(Fault.WIPE, Fault.USERS));
-        if (scenario == Fault.APPLICATIONS) kinds.addAll(Set.of(Fault.SMALL_SIZES, Fault.OTHER_CLIENTS));
+        if (scenario == Fault.APPLICATIONS) kinds.add(Fault.SMALL_SIZES);
         if (scenario == Fault.PARTIAL_PARTITION) kinds.addAll(Set.of(Fault.ZONES, Fault.PAUSE));
         return kinds;
     }

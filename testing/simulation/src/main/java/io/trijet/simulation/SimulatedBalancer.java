@@ -5,11 +5,10 @@ import io.trijet.cluster.config.PublicAddress;
 import io.trijet.environment.NodeId;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /// A TCP load balancer at the nodes' `public-host`. It chooses a node for each new connection, from health checks that
 /// the production code answers, and the connection then stays with that node.
-sealed interface SimulatedBalancer permits SimulatedHaproxy, SimulatedKubernetesService {
+sealed interface SimulatedBalancer extends NodeSelector permits SimulatedHaproxy, SimulatedKubernetesService {
     /// The machine from which the nodes are checked.
     NodeId MACHINE = new NodeId("balancer");
 
@@ -26,14 +25,6 @@ sealed interface SimulatedBalancer permits SimulatedHaproxy, SimulatedKubernetes
 
         void hangUp();
     }
-
-    /// Chooses a node for a new connection to the port, and passes it to `open`. Returns empty if the attempt
-    /// fails.
-    <T extends Pinned> Optional<T> connect(String port, Function<SimulatedMember, T> open);
-
-    /// Returns true if the balancer forwards packets, so that clients see refused and reset connections. A proxy
-    /// accepts every connection, and closes it normally however the node's side has ended.
-    boolean forwardsPackets();
 
     /// Returns true if the member's process would respond to the balancer.
     static boolean responds(SimulatedCluster cluster, SimulatedMember member) {

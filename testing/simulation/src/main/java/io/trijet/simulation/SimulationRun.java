@@ -55,6 +55,7 @@ final class SimulationRun {
     private final SimulatedGrpcLoad version5;
     private final BurstProducer burst;
     private final FailingConsumers failing;
+    private final OtherClientLoad others;
     private final ConcurrentOperators editors;
     private final MemoryPressure pressure;
     private final MemoryWatcher memory;
@@ -83,13 +84,19 @@ final class SimulationRun {
         version5 = new SimulatedGrpcLoad(cluster, demands, this::violated);
         burst = new BurstProducer(cluster, demands);
         failing = new FailingConsumers(cluster, demands, this::violated);
+        others = new OtherClientLoad(cluster, demands, this::violated);
         editors = new ConcurrentOperators(cluster, demands, this::violated);
         pressure = new MemoryPressure(cluster, demands);
         memory = new MemoryWatcher(cluster, this::violated);
         faults = new FaultInjector(
                 cluster,
                 operator,
-                Stream.of(load.machines(), version5.machines(), failing.machines(), editors.machines())
+                Stream.of(
+                                load.machines(),
+                                version5.machines(),
+                                failing.machines(),
+                                others.machines(),
+                                editors.machines())
                         .flatMap(List::stream)
                         .toList());
         backups = new SimulatedBackups(cluster, this::violated);
@@ -155,6 +162,7 @@ final class SimulationRun {
         form();
         version5.start();
         failing.start();
+        others.start();
         pressure.start();
         burst.start();
         memory.start();
@@ -270,7 +278,9 @@ final class SimulationRun {
         burst.finish();
         fifo.finish();
         version5.endTransactions();
+        others.endTransactions(convergence);
         load.finish(convergence);
+        others.finish();
         failing.finish();
         version5.finish();
         // The last offset commits are still to be written.

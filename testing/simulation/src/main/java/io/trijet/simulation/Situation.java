@@ -142,6 +142,10 @@ enum Situation {
     ONE_WAY_SEND_DROPPED(In.SINGLE_AND_RAFT),
     /// Consumers of every kind failed a message until it was dead-lettered.
     RETRIES_EXHAUSTED(In.SINGLE_AND_RAFT),
+    /// A Java 4.9, Go or C++ consumer received the retry of a message that it had failed.
+    OTHER_CLIENT_RETRIED(In.SINGLE_AND_RAFT),
+    /// A transaction was checked although many older ones waited for their absent producer.
+    CHECKED_BEHIND_ABSENT_PRODUCER(In.SINGLE_AND_RAFT),
     DAYS_PASSED(In.SINGLE_AND_RAFT),
     DRILLS_PASSED(In.SINGLE_AND_RAFT),
     /// Each application was connected to one node only.

@@ -13,6 +13,7 @@ final class SmallDisks {
     static final Set<Fault> CONFLICTS = Set.of(
             Fault.VERSION_5,
             Fault.FAILING_CONSUMERS,
+            Fault.OTHER_CLIENTS,
             Fault.OTHER_FILES,
             Fault.EDIT_SETTINGS,
             Fault.BURST,
