@@ -157,7 +157,8 @@ final class FaultMix {
         if (chosen.contains(Fault.LOST_MAJORITY)) chosen.removeIf(Fault::needsMajority);
         if (!chosen.contains(Fault.VERSION_5) && !chosen.contains(Fault.DRILLS)) chosen.remove(Fault.USERS);
         // With a wrong clock, the due time of a retry is unknown.
-        if (chosen.contains(Fault.FAILING_CONSUMERS)) chosen.removeAll(Set.of(Fault.CLOCK_JUMP, Fault.WRONG_CLOCK));
+        if (chosen.contains(Fault.FAILING_CONSUMERS) || chosen.contains(Fault.OTHER_CLIENTS))
+            chosen.removeAll(Set.of(Fault.CLOCK_JUMP, Fault.WRONG_CLOCK));
         // A cluster that has grown accepts a configuration with fewer members or shards.
         if (chosen.contains(Fault.CHANGE_VOTERS) || chosen.contains(Fault.ADD_SHARD)) chosen.remove(Fault.OLD_CONFIG);
     }
