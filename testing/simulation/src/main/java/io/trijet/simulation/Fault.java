@@ -111,7 +111,8 @@ enum Fault {
     BURST,
     /// The nodes have small heaps of different sizes, and clients fill the shares of their memory budgets.
     SMALL_HEAPS,
-    /// Clients make the nodes hold as much memory as they can, while a census compares it with the budget.
+    /// Clients make the nodes hold as much memory as they can, while a census compares it with the budget
+    /// (`GreedyScenario`).
     GREEDY_CLIENTS,
     /// Applications use old Java, Go and C++ clients, several processes per group, and names and sizes at their limits.
     OTHER_CLIENTS,
@@ -219,6 +220,7 @@ enum Fault {
                     PARTIAL_PARTITION,
                     EVERYDAY,
                     NEW_GROUPS,
+                    GREEDY_CLIENTS,
                     DEPLOY_CONSUMER,
                     KILL_CONSUMER -> mode == ReplicationMode.RAFT && keepsPages;
             case POWER_CUT, BLACKOUT, CRASH_IN_CALL, FORCE_ERROR, WRITE_ERROR, DISK_FULL -> keepsPages;
@@ -248,7 +250,6 @@ enum Fault {
                     BURST,
                     AIMED,
                     SMALL_HEAPS,
-                    GREEDY_CLIENTS,
                     SMALL_SIZES,
                     LOW_LIMITS,
                     FOCUSED,

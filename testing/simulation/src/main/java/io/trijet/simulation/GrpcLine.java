@@ -11,6 +11,7 @@ import io.trijet.session.call.CallListener;
 import io.trijet.session.call.Caller;
 import io.trijet.session.call.GrpcClientConnection;
 import io.trijet.session.call.Method;
+import io.trijet.session.call.RequestParser;
 import io.trijet.session.call.Responder;
 import io.trijet.world.SimulatedConnection;
 import java.lang.foreign.MemorySegment;
@@ -18,6 +19,7 @@ import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,11 @@ import org.jspecify.annotations.Nullable;
 /// port, a node does not notice that a call is cancelled once it has responded.
 final class GrpcLine implements SimulatedConnection.Client, SimulatedBalancer.Pinned {
     private static final MemorySegment TOKEN = MemorySegment.ofArray(new byte[1]);
+    /// What the real port charges for a call with ordinary headers, without its request.
+    private static final int CALL_BYTES = 700;
+    /// The real port charges a request once, although the service also keeps it parsed. The port's own limits for the
+    /// bodies and the number of calls bound that excess.
+    private static final int REQUEST_COPIES = 2;
 
     /// The client's end of a call.
     interface Listener {
@@ -99,13 +106,19 @@ final class GrpcLine implements SimulatedConnection.Client, SimulatedBalancer.Pi
 
     /// Starts a call, and returns an action that cancels it.
     Runnable call(Map<String, String> headers, Message request, long timeoutNanos, Listener listener) {
-        var exchange = new Exchange(Method.of(request), listener);
+        return call(Method.of(request), headers, request, timeoutNanos, listener);
+    }
+
+    Runnable call(Method method, Map<String, String> headers, Message request, long timeoutNanos, Listener listener) {
+        var exchange = new Exchange(method, listener);
         atClient.add(exchange);
         send(() -> member.sessions().ifPresent(service -> {
             served.add(exchange);
             var caller = Caller.of(atNode, name -> headers.getOrDefault(name, ""));
             exchange.service = service.open(exchange.method, caller, OptionalLong.of(timeoutNanos), exchange);
-            if (served.contains(exchange)) exchange.service.request(request.toByteArray());
+            byte[] bytes = request.toByteArray();
+            exchange.request = bytes;
+            if (served.contains(exchange)) exchange.service.request(bytes);
         }));
         return () -> {
             if (atClient.remove(exchange)) send(exchange::cancelAtNode);
@@ -124,6 +137,24 @@ final class GrpcLine implements SimulatedConnection.Client, SimulatedBalancer.Pi
     /// Notifies the node that the transport has paused with unread calls, as happens when its event loop is busy.
     void reportBacklog() {
         send(() -> atNode.backlog().paused(member.machine().clock().nanos()));
+    }
+
+    /// Returns the number of calls that the client still waits for.
+    int unansweredCount() {
+        return atClient.size();
+    }
+
+    /// Returns the service's end of each open call, which the real port keeps reachable.
+    List<CallListener> openCalls() {
+        return served.stream()
+                .map(exchange -> exchange.service)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    /// Returns the memory that the real port would have set aside for the open calls.
+    long portBytes() {
+        return served.stream().mapToLong(Exchange::portBytes).sum();
     }
 
     private void send(Runnable event) {
@@ -160,10 +191,18 @@ final class GrpcLine implements SimulatedConnection.Client, SimulatedBalancer.Pi
         private final Method method;
         private final Listener listener;
         private @Nullable CallListener service;
+        /// The encoded request, until the service releases it.
+        private byte @Nullable [] request;
 
         Exchange(Method method, Listener listener) {
             this.method = method;
             this.listener = listener;
+        }
+
+        /// Follows `GrpcCall`, which leaves a waiting receive to the service.
+        long portBytes() {
+            if (request == null) return method == Method.RECEIVE_MESSAGE ? 0 : CALL_BYTES;
+            return CALL_BYTES + (long) REQUEST_COPIES * request.length + RequestParser.objectBytes(method, request);
         }
 
         void cancelAtNode() {
@@ -193,6 +232,13 @@ final class GrpcLine implements SimulatedConnection.Client, SimulatedBalancer.Pi
         }
 
         @Override
-        public void readNext() {}
+        public void readNext() {
+            request = null;
+        }
+
+        @Override
+        public void releaseRequest() {
+            request = null;
+        }
     }
 }

@@ -154,6 +154,10 @@ public final class Main implements Callable<Integer> {
             err.println("EVERYDAY and NEW_GROUPS run the default cluster of 3 nodes, but --nodes was " + nodes);
             return CommandLine.ExitCode.USAGE;
         }
+        if (nodes != null && nodes != 3 && with.contains(Fault.GREEDY_CLIENTS)) {
+            err.println("GREEDY_CLIENTS runs a cluster of 3 nodes, but --nodes was " + nodes);
+            return CommandLine.ExitCode.USAGE;
+        }
         if (threads < 1) {
             err.println("--threads must be at least 1, was " + threads);
             return CommandLine.ExitCode.USAGE;

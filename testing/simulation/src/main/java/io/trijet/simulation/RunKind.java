@@ -13,15 +13,16 @@ import org.jspecify.annotations.Nullable;
 /// random faults (`SimulationRun`); the others have a workload of their own.
 enum RunKind {
     /// A general run of the cluster that users get: three nodes and three broker names in `raft`, with fsync.
-    DEFAULT_CLUSTER(37),
+    DEFAULT_CLUSTER(36),
     /// A general run in `raft` with any size, which often changes.
-    OTHER_RAFT(14),
-    SYNC(7),
+    OTHER_RAFT(12),
+    SYNC(6),
     ASYNC(4),
-    SINGLE(5),
+    SINGLE(4),
     APPLICATIONS(8, Fault.APPLICATIONS),
     EVERYDAY(6, Fault.EVERYDAY),
     PARTIAL_PARTITION(4, Fault.PARTIAL_PARTITION),
+    GREEDY_CLIENTS(5, Fault.GREEDY_CLIENTS),
     NEW_GROUPS(3, Fault.NEW_GROUPS),
     DRILLS(3, Fault.DRILLS),
     FLOOD(3, Fault.FLOOD),
@@ -75,7 +76,7 @@ enum RunKind {
             case ASYNC -> List.of(ReplicationMode.ASYNC);
             case SINGLE -> List.of(ReplicationMode.SINGLE);
             case APPLICATIONS, DRILLS, FLOOD, DAYS -> List.of(ReplicationMode.RAFT, ReplicationMode.SINGLE);
-            case DEFAULT_CLUSTER, OTHER_RAFT, EVERYDAY, PARTIAL_PARTITION, NEW_GROUPS, MIRROR ->
+            case DEFAULT_CLUSTER, OTHER_RAFT, EVERYDAY, PARTIAL_PARTITION, NEW_GROUPS, GREEDY_CLIENTS, MIRROR ->
                 List.of(ReplicationMode.RAFT);
         };
     }

@@ -123,6 +123,7 @@ record RunPlan(
         if (faults.contains(Fault.PARTIAL_PARTITION))
             return plan.scenario(choice.nodes().orElse(PartitionScenario.drawNodeCount(world)));
         if (EverydayScenario.hasItsCluster(faults)) return plan.everyday();
+        if (faults.contains(Fault.GREEDY_CLIENTS)) return plan.greedy();
         if (ScenarioRun.scenario(faults).isPresent())
             return plan.scenario(choice.nodes().orElse(Math.min(nodes, 3)));
         return plan.isLight() ? plan.lightened(choice.nodes().orElse(Math.min(nodes, 5))) : plan;
@@ -187,6 +188,21 @@ record RunPlan(
                 3,
                 EverydayScenario.SEGMENT_BYTES,
                 EverydayScenario.RETENTION,
+                load,
+                intensity.withPerfectLinks(),
+                faults,
+                onlySizes);
+    }
+
+    /// Returns the plan of a `GreedyScenario`, with one shard on three nodes.
+    private RunPlan greedy() {
+        return new RunPlan(
+                mode,
+                flush,
+                3,
+                1,
+                64 * MIN_SHORT_SEGMENT,
+                RetentionPlan.EVERYTHING,
                 load,
                 intensity.withPerfectLinks(),
                 faults,

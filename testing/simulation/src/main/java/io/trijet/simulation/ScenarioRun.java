@@ -23,7 +23,8 @@ final class ScenarioRun {
             Fault.APPLICATIONS,
             Fault.PARTIAL_PARTITION,
             Fault.EVERYDAY,
-            Fault.NEW_GROUPS);
+            Fault.NEW_GROUPS,
+            Fault.GREEDY_CLIENTS);
 
     private static final int MAX_VIOLATIONS = 5;
 
@@ -48,6 +49,7 @@ final class ScenarioRun {
             for (var event : EverydayEvent.values()) kinds.addAll(event.faults);
             return kinds;
         }
+        if (scenario == Fault.GREEDY_CLIENTS) return EnumSet.of(scenario, Fault.VERSION_5, Fault.USERS);
         if (scenario == Fault.NEW_GROUPS)
             return EnumSet.of(scenario, Fault.LOOPS, Fault.KILL, Fault.PROMOTE, Fault.KILL_CONSUMER);
         var kinds = EnumSet.of(scenario, Fault.LOOPS, Fault.COLD_DISK, Fault.KILL, Fault.POWER_CUT, Fault.BLACKOUT);
@@ -94,6 +96,7 @@ final class ScenarioRun {
         else if (faults.contains(Fault.PARTIAL_PARTITION)) new PartitionScenario(stage).run(this::violated);
         else if (faults.contains(Fault.EVERYDAY)) new EverydayScenario(stage, this::violated).run();
         else if (faults.contains(Fault.NEW_GROUPS)) new NewGroupScenario(stage, this::violated).run();
+        else if (faults.contains(Fault.GREEDY_CLIENTS)) new GreedyScenario(stage).run();
         else new ApplicationScenario(stage, this::violated).run();
     }
 

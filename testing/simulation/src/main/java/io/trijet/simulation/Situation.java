@@ -75,6 +75,8 @@ enum Situation {
     /// An ordered consumer repeated a receive whose response was lost, and got messages.
     RECEIVE_REPEATED(In.RAFT),
     NEW_GROUPS_RESTARTED(In.RAFT),
+    /// Greedy clients have come and gone, and the budgets explained what the nodes retained.
+    HEAP_MATCHED_BUDGET(In.RAFT),
     /// A leader was killed or replaced while consumer groups first subscribed to their topics.
     LEADER_CHANGED_AT_GROUP_START(In.RAFT),
     ISOLATED(In.REPLICATED),

@@ -17,8 +17,7 @@ final class SmallDisks {
             Fault.OTHER_FILES,
             Fault.EDIT_SETTINGS,
             Fault.BURST,
-            Fault.SMALL_HEAPS,
-            Fault.GREEDY_CLIENTS);
+            Fault.SMALL_HEAPS);
 
     private static final long MIN_BYTES = 3 << 20;
 

@@ -17,6 +17,9 @@ public final class SimulatedLane implements Lane {
     private final int capacity;
     private final Consumer<Throwable> whenFailed;
     private Consumer<Throwable> whenRequestFailed = SimulatedLane::rethrow;
+    /// The head of a ring of the timers that have neither run nor been cancelled, in which a heap census finds them.
+    private final Alarm alarms = new Alarm(() -> {});
+
     private int offered;
     private boolean isEnded;
 
@@ -70,6 +73,7 @@ public final class SimulatedLane implements Lane {
     public Timer at(long deadlineNanos, Runnable task) {
         assert isCurrent() : "timer set outside of the lane";
         var alarm = new Alarm(task);
+        alarm.link(alarms);
         alarm.event = world.at(clock.worldNanos(deadlineNanos), () -> post(alarm));
         return alarm;
     }
@@ -160,19 +164,36 @@ public final class SimulatedLane implements Lane {
         private final Runnable task;
         private Timer event = () -> {};
         private boolean isCancelled;
+        private Alarm previous = this;
+        private Alarm next = this;
 
         Alarm(Runnable task) {
             this.task = task;
         }
 
+        void link(Alarm head) {
+            previous = head;
+            next = head.next;
+            next.previous = this;
+            head.next = this;
+        }
+
+        private void unlink() {
+            previous.next = next;
+            next.previous = previous;
+            previous = next = this;
+        }
+
         @Override
         public void run() {
+            unlink();
             if (!isCancelled) task.run();
         }
 
         @Override
         public void cancel() {
             isCancelled = true;
+            unlink();
             event.cancel();
         }
     }
