@@ -38,6 +38,7 @@ public final class Forwarder {
 
     private static final long POLL_NANOS = 10_000_000L;
     private static final long QUIET_NANOS = 1_000_000_000L;
+    private static final int MAX_SHARED_HEADER_BYTES = 1 << 10;
     /// How long a request that was sent to the old leader may still wait after a leader change. A healthy node
     /// responds much sooner, and waiting longer for a hung one is pointless.
     private static final long FORMER_LEADER_NANOS = 200_000_000L;
@@ -120,8 +121,7 @@ public final class Forwarder {
     private void forward(ArrivedRequest request, int shard, NodeId leader, boolean isForLeader) {
         var bytes = FrameCodec.encode(RequestFrames.write(request));
 
-        var own =
-                request.withBody(bytes.asSlice(bytes.byteSize() - request.body().byteSize()));
+        var own = retainable(request, bytes);
         var rejection = room.tryAcquire(own, bytes.byteSize());
         if (rejection.isPresent()) {
             meter.add(BrokerMetric.REQUESTS_NOT_FORWARDED, 1);
@@ -138,6 +138,15 @@ public final class Forwarder {
                 else own.connection().close("member " + leader + " is not connected");
             }
         });
+    }
+
+    /// Returns a copy of the request that may wait. It shares the body with its encoded frame, unless that would keep a
+    /// large header, which the budget counts only as the request's fields.
+    private static ArrivedRequest retainable(ArrivedRequest request, MemorySegment frame) {
+        long headerBytes = frame.byteSize() - request.body().byteSize();
+        boolean isShared =
+                headerBytes <= MAX_SHARED_HEADER_BYTES && request.body().byteSize() > 0;
+        return isShared ? request.withBody(frame.asSlice(headerBytes)) : request.own();
     }
 
     private void send(Outgoing outgoing, MemorySegment bytes) {
