@@ -4,6 +4,7 @@ package io.trijet.shard.request;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
+import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Command;
 import io.trijet.protocol.ConsumerRequest;
 import io.trijet.protocol.PushToClient;
@@ -138,7 +139,7 @@ public final class RequestMemory {
         return headBytes(request) + (send.isBatch() ? body.byteSize() / 3 : 0);
     }
 
-    /// Estimates the heap size of the decoded body, or of a pop's decoded tags. An administrative request is
+    /// Estimates the heap size of the decoded body, or of a list in the header. An administrative request is
     /// validated only by the leader, so it is assumed to hold as many values as its size allows.
     public static long decodedBytes(ArrivedRequest request) {
         long bytes = request.body().byteSize();
@@ -159,6 +160,8 @@ public final class RequestMemory {
                 pop.subscription().roughBytes();
             case ConsumerRequest.CheckClientConfig(var check) ->
                 check.subscription().roughBytes();
+            case AdminRequest.DescribeConsumeStats query ->
+                (long) VALUE_BYTES * query.topics().size();
             case RegistrationRequest _ -> QUEUE_LIST_FACTOR * bytes;
             default -> 0;
         };
