@@ -226,9 +226,12 @@ public final class QueueLocks implements Feature {
             if (!lock.owner().equals(before.lockOwner(group, key.queue()))) ages.take(key);
             uncommitted.put(key, proposal);
         }
-        context.after(COMMIT_TIMEOUT_NANOS, () -> {
+        if (exchange.isAnswered()) return;
+        var timeout = context.after(COMMIT_TIMEOUT_NANOS, () -> {
             if (!exchange.isAnswered()) exchange.answer(locked(held));
         });
+        // The timer would keep the request, which the budget counts only until its response.
+        exchange.whenEnded(timeout::cancel);
     }
 
     private void onLockOutcome(
