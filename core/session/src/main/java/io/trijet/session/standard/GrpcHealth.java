@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.session.standard;
 
+import io.trijet.environment.Lane;
 import io.trijet.grpc.health.HealthCheckRequest;
 import io.trijet.grpc.health.HealthCheckResponse;
 import io.trijet.grpc.health.HealthCheckResponse.ServingStatus;
@@ -17,16 +18,11 @@ public record GrpcHealth(BooleanSupplier isReady) {
     public void check(HealthCheckRequest request, Call call) {
         if (call.method() == Method.WATCH) {
             call.releaseRequest();
-            watch(isKnown(request), call, HealthCheckResponse.getDefaultInstance());
+            var watch = new Watch(this, isKnown(request), call);
+            watch.check();
+            call.whenOver(watch::end);
         } else if (isKnown(request)) call.answer(status(true));
         else call.reject(Code.NOT_FOUND, "unknown service " + request.getService());
-    }
-
-    private void watch(boolean isKnown, Call call, HealthCheckResponse sent) {
-        if (call.isOver()) return;
-        var now = status(isKnown);
-        if (!now.equals(sent)) call.send(now);
-        call.after(CHECK_INTERVAL_NANOS, () -> watch(isKnown, call, now));
     }
 
     private HealthCheckResponse status(boolean isKnown) {
@@ -38,5 +34,32 @@ public record GrpcHealth(BooleanSupplier isReady) {
 
     private static boolean isKnown(HealthCheckRequest request) {
         return request.getService().isEmpty() || Schema.services().contains(request.getService());
+    }
+
+    /// An open watch, which reports each change of the status.
+    private static final class Watch {
+        private final GrpcHealth health;
+        private final boolean isKnown;
+        private final Call call;
+        private HealthCheckResponse sent = HealthCheckResponse.getDefaultInstance();
+        private Lane.Timer next = () -> {};
+
+        Watch(GrpcHealth health, boolean isKnown, Call call) {
+            this.health = health;
+            this.isKnown = isKnown;
+            this.call = call;
+        }
+
+        void check() {
+            var now = health.status(isKnown);
+            if (!now.equals(sent)) call.send(now);
+            sent = now;
+            next = call.after(CHECK_INTERVAL_NANOS, this::check);
+        }
+
+        /// Cancels the timer, which would keep the call after the port has stopped counting it.
+        void end() {
+            next.cancel();
+        }
     }
 }
