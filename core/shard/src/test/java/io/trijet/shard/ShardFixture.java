@@ -105,6 +105,7 @@ public final class ShardFixture {
     public final TopicRetention topics;
     public final Checkpointer checkpointer;
     public final Indexer indexer;
+    public final Archiver.Sources archiving;
 
     // What a node learns from its first shard.
     public boolean isCatalogKnown = true;
@@ -256,19 +257,18 @@ public final class ShardFixture {
                         () -> isCatalogKnown,
                         () -> knowsSettings));
         var leadership = new ShardLeadership(context, appender, replication, log, indexes.all()::position);
-        var archiver = new Archiver(
-                context,
-                new Archiver.Sources(
-                        archive,
-                        log,
-                        queues,
-                        machine,
-                        appender,
-                        leadership,
-                        level,
-                        indexer::hasCaughtUp,
-                        cluster,
-                        () -> knowsSettings));
+        archiving = new Archiver.Sources(
+                archive,
+                log,
+                queues,
+                machine,
+                appender,
+                leadership,
+                level,
+                indexer::hasCaughtUp,
+                cluster,
+                () -> knowsSettings);
+        var archiver = new Archiver(context, archiving);
         housekeeping.beforeLogBegins(topics::logBegins);
         housekeeping.everySecond(topics::everySecond);
         housekeeping.everySecond(archiver::everySecond);

@@ -71,6 +71,7 @@ public final class Archiver {
     private final RandomGenerator randomness;
     private final ObjectNames names;
     private final ObjectDeleter deleter;
+    private final long logEndAtStart;
 
     /// The object name reserved for the next upload; empty if none is chosen.
     private Optional<Reservation> reservation = Optional.empty();
@@ -104,6 +105,7 @@ public final class Archiver {
     public Archiver(ShardContext context, Sources sources) {
         this.context = context;
         this.sources = sources;
+        logEndAtStart = sources.log.end();
         objects = context.environment().objects();
         backoffUntilNanos = context.clock().nanos();
         randomness = context.environment().randomness();
@@ -125,7 +127,7 @@ public final class Archiver {
         var archived = sources.machine.safeState().archived();
         sources.archive.setFiles(archived);
         boolean isDue = isDue(archived.size(), end(archived));
-        if (isDue) sources.archive.reportLost(sources.queues.topicStarts());
+        if (isDue && knowsEarlierRecords()) sources.archive.reportLost(sources.queues.topicStarts());
         if (objects.isEmpty()) return;
         if (isDue) sources.archive.replaceNext();
         boolean leads = sources.leadership.isHere()
@@ -137,6 +139,12 @@ public final class Archiver {
         if (!isDue || !canRelease()) return;
         dropUnserved();
         deleter.deleteDue(objects.get(), reservation.map(Reservation::object));
+    }
+
+    /// Returns true once the log that this process found is committed. The stored safe end lags behind the log, so an
+    /// earlier process may have replaced a file whose location this one does not know yet.
+    private boolean knowsEarlierRecords() {
+        return sources.queues.position() >= Math.min(logEndAtStart, sources.log.end());
     }
 
     private boolean canRelease() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.cluster.retention.TestReports;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.ShardFixture;
+import io.trijet.storage.StorageMetric;
 import io.trijet.storage.kept.ArchivedFile;
 import java.io.IOException;
 import java.time.Duration;
@@ -56,6 +57,35 @@ final class ArchiverTest {
 
         assertThat(listed(shard)).isEmpty();
         assertThat(shard.objects.names()).isNotEmpty();
+    }
+
+    /// After a crash, the record of a file's location can lie above the stored safe end.
+    @Test
+    void a_file_without_a_location_counts_as_lost_only_once_the_log_of_the_earlier_process_is_committed()
+            throws IOException {
+        var shard = withKeptFiles(ShardFixture.single());
+        var usual = shard.archiving;
+        shard.append("audit", 1);
+        var restarted = new Archiver(
+                shard.context,
+                new Archiver.Sources(
+                        usual.archive(),
+                        usual.log(),
+                        usual.queues(),
+                        ShardFixture.single().machine,
+                        usual.appender(),
+                        usual.leadership(),
+                        usual.level(),
+                        usual.hasCaughtUp(),
+                        usual.retention(),
+                        usual.knowsSettings()));
+
+        shard.on(restarted::everySecond);
+        assertThat(shard.node.meter().count(StorageMetric.DAMAGED_RANGES_FOUND)).isZero();
+
+        shard.age(Duration.ofMinutes(5));
+        shard.on(restarted::everySecond);
+        assertThat(shard.node.meter().count(StorageMetric.DAMAGED_RANGES_FOUND)).isPositive();
     }
 
     @Test
