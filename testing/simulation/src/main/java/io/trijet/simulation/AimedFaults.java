@@ -4,45 +4,69 @@ package io.trijet.simulation;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// Injects a fault at the moment when something rare begins, such as a snapshot or a repair. These last milliseconds,
 /// so a fault at a random time almost never meets one.
 ///
 /// It uses only the kinds of faults that the run has, under the same rules as `FaultSchedule`.
 final class AimedFaults extends FaultSource {
-    /// The kinds of faults that can be aimed.
-    static final List<Fault> KINDS =
-            List.of(Fault.CRASH_IN_CALL, Fault.DISK_FULL, Fault.POWER_CUT, Fault.ISOLATE, Fault.WIPE, Fault.ROT_LIVE);
-
     /// The limit for each `Beginning`, so that a node that repeats its work after each fault finishes it at last.
-    private static final int MAX_STRIKES = 3;
+    private static final int MAX_STRIKES = 8;
+
+    /// The time in which retention cuts the log, so that a replica that has lost its own needs a snapshot.
+    private static final long CALM_NANOS = 3 * RunPlan.SECOND;
+
+    private static final long POLL_NANOS = 100 * RunPlan.MILLI;
+    private static final Set<Fault> CAUSES = Set.of(Fault.WIPE, Fault.STAY_AWAY, Fault.ROT_LIVE);
 
     private final List<Fault> kinds;
-    private final MachineFailures machines = new MachineFailures(this);
+    private final List<Fault> causes;
+    private final Fault usualKind = Aim.draw(world).strike();
+    private final MachineFailures machines = MachineFailures.withShortOutages(this);
     private final DiskFailures disks = new DiskFailures(machines);
     private final DamagedLogs logs = new DamagedLogs(machines);
     private final Map<Beginning, Integer> strikeCounts = new EnumMap<>(Beginning.class);
 
     AimedFaults(FaultInjector injector, SimulatedCluster cluster) {
         super(injector, cluster, cluster.world().random("aimed faults"));
-        kinds = KINDS.stream().filter(cluster.plan().faults()::contains).toList();
+        kinds = cluster.plan().faults().stream().filter(Aim::canStrike).toList();
+        causes = cluster.plan().faults().stream().filter(CAUSES::contains).toList();
     }
 
     void start() {
-        if (!kinds.isEmpty()) new Beginnings(cluster, this::began).start();
+        world.after(CALM_NANOS, () -> {
+            if (!kinds.isEmpty()) new Beginnings(cluster, this::began).start();
+            provoke();
+        });
+    }
+
+    /// Makes a replica need a snapshot or a repair, whenever the cluster has recovered from the last time.
+    private void provoke() {
+        if (isOver()) return;
+        boolean isHealthy = cluster.isHealthy();
+        if (isHealthy && !causes.isEmpty()) {
+            switch (causes.get(chance.nextInt(causes.size()))) {
+                case WIPE -> disks.wipeIfOthersAreHealthy(any());
+                case ROT_LIVE -> logs.rotLive(injector.corruptedMember().orElseGet(this::any));
+                default -> new LongAbsence(this).begin(any());
+            }
+        }
+        world.after(isHealthy ? RunPlan.SECOND : POLL_NANOS, this::provoke);
     }
 
     private void began(Beginning beginning, SimulatedMember member) {
         if (isOver() || chance.nextInt(beginning.oneIn()) > 0) return;
-        if (strikeCounts.merge(beginning, 1, Integer::sum) > MAX_STRIKES) return;
-        met(Situation.FAULT_AIMED);
         if (beginning == Beginning.RECOVERY) {
-            machines.cutPowerInCall(member, 1 + chance.nextInt(2));
+            machines.cutPowerAfterDeletion(member);
             return;
         }
-        var fault = kinds.get(chance.nextInt(kinds.size()));
-        var victim = chance.nextInt(5) > 0 ? member : any();
-        if (fault == Fault.CRASH_IN_CALL) machines.crashInCall(victim, chance.nextBoolean() ? 0 : chance.nextInt(12));
+        if (strikeCounts.merge(beginning, 1, Integer::sum) > MAX_STRIKES) return;
+        met(Situation.FAULT_AIMED);
+        boolean isUsual = kinds.contains(usualKind) && chance.nextInt(5) > 0;
+        var fault = isUsual ? usualKind : kinds.get(chance.nextInt(kinds.size()));
+        var victim = chance.nextInt(8) > 0 ? member : any();
+        if (fault == Fault.CRASH_IN_CALL) machines.crashInCall(victim, chance.nextInt(3) > 0 ? 0 : chance.nextInt(12));
         else world.after(delayNanos(), () -> strike(fault, victim));
     }
 
@@ -54,7 +78,7 @@ final class AimedFaults extends FaultSource {
     private void strike(Fault fault, SimulatedMember victim) {
         if (isOver()) return;
         switch (fault) {
-            case DISK_FULL -> disks.fill(victim);
+            case DISK_FULL -> disks.fillBriefly(victim);
             case POWER_CUT -> machines.cutPower(victim);
             case ISOLATE -> new NetworkFailures(this).isolate(victim);
             case WIPE -> disks.wipeIfOthersAreHealthy(victim);

@@ -31,9 +31,14 @@ record BasicLoad(int queues, int producers, int consumers, int maxBodyBytes, lon
         return new BasicLoad(queues, producers, consumers, maxBodyBytes, longer, hasTransactions);
     }
 
-    /// Returns this load with large messages, at a pace that fills a small disk within about 5 s.
+    /// Returns this load with large messages, at a pace at which retention deletes a segment about once a second.
+    BasicLoad rolling() {
+        return new BasicLoad(queues, producers, consumers, 2048, producers * MAX_SHORT_PAUSE_NANOS, hasTransactions);
+    }
+
+    /// Returns this load with large messages and transactions, at a pace that fills a small disk within about 5 s.
     BasicLoad filling() {
-        return new BasicLoad(queues, producers, consumers, 2048, producers * 2L * RunPlan.MILLI, hasTransactions);
+        return new BasicLoad(queues, producers, consumers, 2048, producers * 2L * RunPlan.MILLI, true);
     }
 
     /// Returns this load with one producer, at most `maxQueues` queues and no transactions.

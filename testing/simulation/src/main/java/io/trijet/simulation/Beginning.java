@@ -5,26 +5,30 @@ package io.trijet.simulation;
 enum Beginning {
     /// A leader sends a snapshot.
     SNAPSHOT(1),
-    /// A replica stores a snapshot, or resets its log for one.
-    INSTALL(1),
+    /// A replica stores a snapshot.
+    INSTALL(2),
+    /// A replica notes that it resets its log.
+    LOG_RESET(1),
     /// A node finds damage, notes it, or fetches the range.
     REPAIR(1),
     /// A replica fetches a kept file, or the index of an archived one.
     KEPT_FETCH(1),
-    /// A node reports a change of voters, or a replica is told to delete itself.
-    VOTER_CHANGE(2),
+    /// A node reports a change of voters.
+    VOTER_CHANGE(6),
+    /// A replica is told to delete itself.
+    REPLICA_DELETION(1),
     /// A node creates the first files of a replica.
-    NEW_REPLICA(1),
+    NEW_REPLICA(3),
     /// The cluster finishes an upgrade.
     UPGRADE(1),
     /// A replica truncates a diverged tail.
     TRUNCATION(2),
     /// A member asks for votes, or begins a promotion.
-    ELECTION(6),
+    ELECTION(12),
     /// A leader hands its leadership over.
-    TRANSFER(3),
+    TRANSFER(6),
     /// A replica stores a new start of its log, or names a kept file, in order to delete what that replaces.
-    RETENTION(12),
+    RETENTION(16),
     /// A process starts after a crash in the middle of a disk call, and deletes what the crash left behind.
     RECOVERY(1);
 

@@ -8,6 +8,7 @@ import io.trijet.world.SimulatedDisk.NameChange;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -56,7 +57,7 @@ final class Beginnings {
             case FETCH -> saw(Beginning.REPAIR, from, kind);
             case FETCH_KEPT -> saw(Beginning.KEPT_FETCH, from, kind);
             case VOTERS -> saw(Beginning.VOTER_CHANGE, from, kind);
-            case GIVE_UP -> saw(Beginning.VOTER_CHANGE, to, kind);
+            case GIVE_UP -> saw(Beginning.REPLICA_DELETION, to, kind);
             case ASK_VOTE, OPEN_TERM -> saw(Beginning.ELECTION, from, kind);
             case DONATE -> saw(Beginning.ELECTION, to, kind);
             case TAKE_OVER -> saw(Beginning.TRANSFER, to, kind);
@@ -66,13 +67,16 @@ final class Beginnings {
 
     private void changed(SimulatedMember member, NameChange change, String path) {
         var name = path.substring(path.lastIndexOf('/') + 1);
-        if (change != NameChange.DELETE) written(change, path, name).ifPresent(what -> saw(what, member.id(), name));
-        else if (member.isRecoveringFromCrashInCall()) saw(Beginning.RECOVERY, member.id(), path);
+        int process = member.machine().processes();
+        if (change != NameChange.DELETE)
+            written(change, path, name).ifPresent(what -> saw(what, member.id(), List.of(path, process)));
+        else if (member.isRecoveringFromCrashInCall()) saw(Beginning.RECOVERY, member.id(), process);
     }
 
     private static Optional<Beginning> written(NameChange change, String path, String name) {
         return switch (name) {
-            case "seed", "reset" -> Optional.of(Beginning.INSTALL);
+            case "seed" -> Optional.of(Beginning.INSTALL);
+            case "reset" -> Optional.of(Beginning.LOG_RESET);
             case "damage", "suspect", "mending" -> Optional.of(Beginning.REPAIR);
             case "taking", "indexing" -> Optional.of(Beginning.KEPT_FETCH);
             case "durable-mark" -> Optional.of(Beginning.NEW_REPLICA);

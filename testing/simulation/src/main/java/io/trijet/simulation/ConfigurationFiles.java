@@ -104,7 +104,7 @@ final class ConfigurationFiles implements SettingsReader {
         var keeping = plan.keeping();
         if (!keeping.isShort()) return usual.with(CHECKS).with(limits);
         var replication = usual.replication();
-        return usual.with(CHECKS)
+        return usual.with(plan.faults().contains(Fault.SMALL_DISKS) ? SmallDisks.CHECKS : CHECKS)
                 .with(new IndexConfig(64, plan.segmentBytes() / 4))
                 .with(keeping.limits())
                 .with(new ReplicationConfig(

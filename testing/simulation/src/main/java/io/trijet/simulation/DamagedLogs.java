@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
+import io.trijet.simulation.checker.Violation;
+import io.trijet.storage.StorageMetric;
 import io.trijet.world.SimulatedDisk;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /// Corrupts a log's bytes on disk, under a stopped or a running node. At most one machine's disk is corrupted, since
@@ -24,6 +27,20 @@ final class DamagedLogs extends FaultSource {
         super(machines);
         this.machines = machines;
         newest = world.random("damage above the mark");
+    }
+
+    /// Checks that no node has found damage, unless the run corrupts disks or fails their writes. Otherwise a crash has
+    /// left a broken log, which the repair from other replicas would hide.
+    static void checkNoneIsFound(SimulatedCluster cluster, Consumer<Violation> violated) {
+        if (cluster.plan().faults().stream().anyMatch(Fault::damagesFiles)) return;
+        // A new leader may archive a range again with other bounds. The others then repair their index of it.
+        var metrics = cluster.archive().isPresent()
+                ? List.of(StorageMetric.DAMAGED_RECORDS_FOUND)
+                : List.of(StorageMetric.DAMAGED_RECORDS_FOUND, StorageMetric.DAMAGED_RANGES_FOUND);
+        for (var member : cluster.members())
+            for (var metric : metrics)
+                if (member.machine().meter().count(metric) > 0)
+                    violated.accept(new Violation("crashes damage no log", member.id() + " counted " + metric));
     }
 
     /// Kills the node and flips a bit in its log.

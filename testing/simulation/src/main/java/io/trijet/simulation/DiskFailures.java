@@ -28,11 +28,20 @@ final class DiskFailures extends FaultSource {
 
     /// Fills the disk with other files for a while, half of the time to the last byte.
     void fill(SimulatedMember member) {
+        fill(member, Math.max(0, chance.nextLong(-64 * 1024, 64 * 1024)), 5_000);
+    }
+
+    /// Fills the disk to the last byte, for so short a time that the node's work soon goes on.
+    void fillBriefly(SimulatedMember member) {
+        fill(member, 0, 600);
+    }
+
+    private void fill(SimulatedMember member, long freeBytes, long maxMillis) {
         met(Situation.DISK_FULL);
         injector.diskWasBroken();
         member.expectedExits().diskFills();
-        member.machine().disk().limitFreeSpace(Math.max(0, chance.nextLong(-64 * 1024, 64 * 1024)));
-        world.after(upTo(5_000), () -> member.machine().disk().restoreFreeSpace());
+        member.machine().disk().limitFreeSpace(freeBytes);
+        world.after(upTo(maxMillis), () -> member.machine().disk().restoreFreeSpace());
     }
 
     void stall(SimulatedMember member) {

@@ -163,6 +163,11 @@ enum Fault {
         return this == ROT_LIVE || this == STALE_SECTOR || this == MISDIRECTED_WRITE || this == UNREADABLE_SECTOR;
     }
 
+    /// Returns true if this fault can leave wrong bytes in a file.
+    boolean damagesFiles() {
+        return isLatent() || this == ROT || this == FORCE_ERROR || this == WRITE_ERROR;
+    }
+
     /// Returns true if version 0.1.0 does not detect this fault or lacks the feature that it needs.
     boolean needsNewVersion() {
         return this == OLD_COPY

@@ -3,6 +3,7 @@ package io.trijet.simulation;
 
 import io.trijet.environment.NodeId;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /// Injects the planned faults until it is stopped, and then repairs everything. Coordinates the kinds of faults that
@@ -87,6 +88,10 @@ final class FaultInjector {
     void markCorrupted(int number) {
         corruptedMember = number;
         cluster.members().get(number).expectedExits().logIsDamaged();
+    }
+
+    Optional<SimulatedMember> corruptedMember() {
+        return isAnyCorrupted() ? Optional.of(cluster.members().get(corruptedMember)) : Optional.empty();
     }
 
     boolean isAnyCorrupted() {

@@ -35,6 +35,18 @@ record FaultIntensity(
                 faultNanos, meanCalmNanos, mayLoseData, restartsFast, LinkQuality.PERFECT, LinkQuality.PERFECT);
     }
 
+    /// Returns a copy whose links only delay messages a little. Lost and late messages slow the producers down to a
+    /// tenth, so that the log hardly grows.
+    FaultIntensity withReliableLinks() {
+        return new FaultIntensity(
+                faultNanos,
+                meanCalmNanos,
+                mayLoseData,
+                restartsFast,
+                members.withLoss(0).withReorder(0).withTail(0, 0),
+                clients.withTail(0, 0));
+    }
+
     private static LinkQuality links(RandomGenerator chance) {
         var quality = LinkQuality.PERFECT.withDelay(20_000L << chance.nextInt(6), 10_000L << chance.nextInt(8));
         if (chance.nextInt(3) > 0) quality = quality.withLoss(chance.nextDouble() * 0.03);

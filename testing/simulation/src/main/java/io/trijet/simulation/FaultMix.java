@@ -22,15 +22,12 @@ final class FaultMix {
     /// The odds of each kind of fault in a general run of the default mix. A seed draws one of these.
     private static final List<Integer> SWARM_PERCENTS = List.of(8, 12, 20, 30, USUAL_PERCENT);
 
-    /// The odds of a kind that can be aimed, at least, if the run has `AIMED`.
-    private static final int AIMED_PERCENT = 35;
-
     private static final int GROWING_PERCENT = 75;
 
     /// The percentage of eligible seeds that draw each kind of fault, where it differs from `USUAL_PERCENT`.
     private static final Map<Fault, Integer> PERCENT = Map.ofEntries(
             Map.entry(Fault.ADD_SHARD, 22),
-            Map.entry(Fault.AIMED, 67),
+            Map.entry(Fault.AIMED, 70),
             Map.entry(Fault.ALL_CLIENTS, 0),
             Map.entry(Fault.BACKUP, 33),
             Map.entry(Fault.BURST, 17),
@@ -80,31 +77,55 @@ final class FaultMix {
             Fault.UPGRADE,
             Fault.VERSION_5);
 
+    /// The kinds that are drawn only if retention deletes within seconds.
+    private static final Set<Fault> NEED_DELETION = Set.of(Fault.AIMED, Fault.SMALL_DISKS, Fault.STAY_AWAY);
+
+    /// The kinds that most runs with `AIMED` omit. They keep the log from growing, or a replica from catching up, so
+    /// that
+    /// no snapshot would begin.
+    private static final Set<Fault> STARVING = Set.of(
+            Fault.BURST,
+            Fault.COLD_DISK,
+            Fault.GREEDY_CLIENTS,
+            Fault.LASTING_CUT,
+            Fault.LOOPS,
+            Fault.LOST_MAJORITY,
+            Fault.LOW_LIMITS,
+            Fault.SLOW_WORK,
+            Fault.SMALL_DISKS,
+            Fault.SMALL_HEAPS,
+            Fault.UPGRADE,
+            Fault.ZONES);
+
     private final World world;
     private final Optional<RunKind> kind;
     private final RunOptions options;
-    private final int usualPercent;
+    private final boolean isGeneral;
 
     /// `kind` is empty if the options request faults.
     FaultMix(World world, Optional<RunKind> kind, RunOptions options) {
         this.world = world;
         this.kind = kind;
         this.options = options;
-        boolean isGeneral = kind.filter(drawn -> drawn.workload().isEmpty()).isPresent();
-        usualPercent =
-                isGeneral ? SWARM_PERCENTS.get(world.random("swarm").nextInt(SWARM_PERCENTS.size())) : USUAL_PERCENT;
+        isGeneral = kind.filter(drawn -> drawn.workload().isEmpty()).isPresent();
     }
 
     /// Chooses the faults of a seed. `isRetentionShort` is true if retention deletes within seconds.
     Set<Fault> draw(ReplicationMode mode, FlushMode flush, boolean isRetentionShort) {
+        boolean isAimed = isGeneral && isRetentionShort && isDrawn(Fault.AIMED, USUAL_PERCENT);
+        int usualPercent = isAimed ? SWARM_PERCENTS.getFirst() : swarmPercent();
         var chosen = EnumSet.noneOf(Fault.class);
-        for (var fault : Fault.values()) if (isDrawn(fault)) chosen.add(fault);
-        if (usualPercent < USUAL_PERCENT) chosen.add(Fault.FOCUSED);
-        if (!isRetentionShort)
-            chosen.removeIf(fault -> fault == Fault.STAY_AWAY || fault == Fault.SMALL_DISKS || fault.variesRetention());
+        for (var fault : Fault.values()) if (isDrawn(fault, usualPercent)) chosen.add(fault);
+        if (usualPercent < USUAL_PERCENT && !isAimed) chosen.add(Fault.FOCUSED);
+        if (!isRetentionShort) chosen.removeIf(fault -> NEED_DELETION.contains(fault) || fault.variesRetention());
         // A disk is rolled back only while no other is corrupt, and nearly every seed would draw some corruption.
         if (world.random("sound disks").nextInt(4) == 0)
             chosen.removeIf(fault -> fault == Fault.ROT || fault.isLatent());
+        if (isAimed) {
+            chosen.removeIf(fault ->
+                    STARVING.contains(fault) && world.random("keeps " + fault).nextInt(4) > 0);
+            Aim.draw(world).provoke(chosen);
+        }
         applyOptions(chosen);
         chosen.removeIf(fault -> !fault.fits(mode, flush));
         removeConflicts(chosen);
@@ -116,19 +137,22 @@ final class FaultMix {
         return chosen;
     }
 
-    /// Returns true if the seed draws the fault. Each kind has its own random generator, so adding or removing one
-    /// does not affect the others.
-    private boolean isDrawn(Fault fault) {
-        return world.random("is there " + fault).nextInt(100) < percent(fault);
+    private int swarmPercent() {
+        return isGeneral ? SWARM_PERCENTS.get(world.random("swarm").nextInt(SWARM_PERCENTS.size())) : USUAL_PERCENT;
     }
 
-    private int percent(Fault fault) {
+    /// Returns true if the seed draws the fault. Each kind has its own random generator, so adding or removing one
+    /// does not affect the others.
+    private boolean isDrawn(Fault fault, int usualPercent) {
+        return world.random("is there " + fault).nextInt(100) < percent(fault, usualPercent);
+    }
+
+    private int percent(Fault fault, int usualPercent) {
         if (fault == Fault.MIRROR || ScenarioRun.SCENARIOS.contains(fault))
             return kind.filter(drawn -> drawn.workload().contains(fault)).isPresent() ? 100 : 0;
         if (fault == Fault.CHANGE_VOTERS && kind.isPresent())
             return kind.get() == RunKind.OTHER_RAFT ? GROWING_PERCENT : 0;
         if (PERCENT.containsKey(fault)) return PERCENT.get(fault);
-        if (AimedFaults.KINDS.contains(fault) && isDrawn(Fault.AIMED)) return Math.max(usualPercent, AIMED_PERCENT);
         // These two are settings rather than faults.
         return fault == Fault.SMALL_SIZES || fault == Fault.USERS ? USUAL_PERCENT : usualPercent;
     }
@@ -150,7 +174,7 @@ final class FaultMix {
         ScenarioRun.scenario(chosen).map(ScenarioRun::faultsOf).ifPresent(chosen::retainAll);
         if (!EverydayScenario.hasItsCluster(chosen))
             chosen.removeAll(Set.of(Fault.DEPLOY_CONSUMER, Fault.KILL_CONSUMER));
-        if (chosen.contains(Fault.SMALL_DISKS)) chosen.removeAll(SmallDisks.CONFLICTS);
+        if (chosen.contains(Fault.SMALL_DISKS)) chosen.removeIf(SmallDisks::conflictsWith);
         if (chosen.contains(Fault.UPGRADE)) chosen.removeIf(Fault::needsNewVersion);
         if (chosen.contains(Fault.LOST_MAJORITY)) chosen.removeIf(Fault::needsMajority);
         if (!chosen.contains(Fault.VERSION_5) && !chosen.contains(Fault.DRILLS)) chosen.remove(Fault.USERS);

@@ -9,8 +9,20 @@ import java.util.List;
 final class MachineFailures extends FaultSource {
     private static final long WATCHDOG_NANOS = 1_000 * RunPlan.MILLI;
 
+    private final boolean restartsFast;
+
     MachineFailures(FaultSource kind) {
+        this(kind, kind.cluster.plan().intensity().restartsFast());
+    }
+
+    private MachineFailures(FaultSource kind, boolean restartsFast) {
         super(kind);
+        this.restartsFast = restartsFast;
+    }
+
+    /// Returns a source whose processes restart within milliseconds, and so resume what was interrupted.
+    static MachineFailures withShortOutages(FaultSource kind) {
+        return new MachineFailures(kind, true);
     }
 
     void kill(SimulatedMember member) {
@@ -89,7 +101,7 @@ final class MachineFailures extends FaultSource {
     }
 
     private long downNanos() {
-        if (cluster.plan().intensity().restartsFast()) return 200_000 + chance.nextLong(8 * RunPlan.MILLI);
+        if (restartsFast) return 200_000 + chance.nextLong(8 * RunPlan.MILLI);
         // Long outages are more frequent with short retention, so that the log may be deleted meanwhile.
         int seldom = cluster.plan().keeping().isShort() ? 2 : 3;
         return chance.nextInt(seldom) == 0
@@ -133,11 +145,13 @@ final class MachineFailures extends FaultSource {
 
     /// Ends the process in one of its next changes to the disk, of which 0 is the first.
     void crashInCall(SimulatedMember member, int call) {
-        crashInCall(member, call, chance.nextInt(3) == 0);
+        crashInCall(member, call, chance.nextInt(5) == 0);
     }
 
-    void cutPowerInCall(SimulatedMember member, int call) {
-        crashInCall(member, call, true);
+    /// Cuts the power in the disk call after the current deletion. That is on the medium, and no other unsynced name.
+    void cutPowerAfterDeletion(SimulatedMember member) {
+        member.machine().disk().faults().keepOnlyDeletions();
+        crashInCall(member, 1, true);
     }
 
     private void crashInCall(SimulatedMember member, int call, boolean isPower) {

@@ -114,8 +114,8 @@ record RunPlan(
                 chosen == ReplicationMode.RAFT ? shards : 1,
                 segmentBytes,
                 keeping(retention, faults, world),
-                faults.contains(Fault.SMALL_DISKS) ? load.filling() : load,
-                FaultIntensity.draw(world.random("intensity"), choice.faultNanos()),
+                load(load, faults),
+                intensity(world, faults, choice),
                 faults,
                 choice.onlySizes());
         if (faults.contains(Fault.MIRROR))
@@ -245,6 +245,17 @@ record RunPlan(
             case 2 -> ReplicationMode.SYNC;
             default -> ReplicationMode.RAFT;
         };
+    }
+
+    private static BasicLoad load(BasicLoad drawn, Set<Fault> faults) {
+        if (faults.contains(Fault.SMALL_DISKS)) return drawn.filling();
+        return faults.contains(Fault.AIMED) ? drawn.rolling() : drawn;
+    }
+
+    private static FaultIntensity intensity(World world, Set<Fault> faults, RunOptions choice) {
+        var drawn = FaultIntensity.draw(world.random("intensity"), choice.faultNanos());
+        boolean needsGrowth = faults.contains(Fault.SMALL_DISKS) || faults.contains(Fault.AIMED);
+        return needsGrowth && world.random("reliable links").nextInt(4) > 0 ? drawn.withReliableLinks() : drawn;
     }
 
     private static RetentionPlan keeping(RetentionPlan drawn, Set<Fault> faults, World world) {

@@ -95,7 +95,8 @@ final class SimulatedCluster {
             machine.disk().fsyncTakes(20_000L << clocks.nextInt(4), 200_000L << clocks.nextInt(5));
             machine.disk().readTakes(readNanosPerKib);
             if (plan.faults().contains(Fault.COLD_DISK)) new ColdDisk(world, machine, situations, violated).start();
-            if (plan.faults().contains(Fault.SMALL_DISKS)) machine.disk().capacity(SmallDisks.capacityBytes(world, id));
+            if (plan.faults().contains(Fault.SMALL_DISKS))
+                machine.disk().capacity(SmallDisks.capacityBytes(world, number));
             machine.tuning(sizes.tuning(id));
             machine.laneCapacity((int) sizes.limit(id, "lane-limit", 16, SimulatedLane.DEFAULT_CAPACITY));
             if (plan.faults().contains(Fault.LOOPS))

@@ -420,7 +420,7 @@ final class SimulatedMember {
 
     /// Returns true while the next process after such a crash opens its data.
     boolean isRecoveringFromCrashInCall() {
-        return broker.isEmpty() && machine.processes() == crashedProcess + 1;
+        return machine.isUp() && broker.isEmpty() && machine.processes() == crashedProcess + 1;
     }
 
     ExpectedExits expectedExits() {

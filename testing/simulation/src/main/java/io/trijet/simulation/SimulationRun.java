@@ -313,6 +313,7 @@ final class SimulationRun {
             demands.await("replicas are equal after that", SETTLE_NANOS, convergence::logsEndTogether);
         }
         convergence.checkStates(this::violated);
+        DamagedLogs.checkNoneIsFound(cluster, this::violated);
         editors.check(guarantee());
         recoveries = cluster.recoveries();
         for (var member : cluster.members()) {

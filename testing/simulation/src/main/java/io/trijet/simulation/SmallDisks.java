@@ -1,17 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
-import io.trijet.environment.NodeId;
+import io.trijet.cluster.config.TransactionLimits;
 import io.trijet.storage.Retention;
 import io.trijet.world.World;
+import java.time.Duration;
 import java.util.Set;
 
-/// The plan of a run with `Fault.SMALL_DISKS`. Nothing expires, so the log fills the disks, and only early deletion
-/// frees them. The repair adds no space: the cluster must accept sends again by itself.
+/// The plan of a run with `Fault.SMALL_DISKS`, in which the log fills disks. The repair adds no space: the cluster must
+/// accept sends again by itself.
+///
+/// In half of the seeds all disks are small and nothing expires, so that only early deletion frees them. In the others
+/// a third are small, and retention frees them once no transaction holds the log.
 final class SmallDisks {
-    /// The kinds that keep messages for ever, or that change the retention.
-    static final Set<Fault> CONFLICTS = Set.of(
+    /// The kinds that keep messages or diverged tails for ever, or that change the retention.
+    private static final Set<Fault> CONFLICTS = Set.of(
             Fault.VERSION_5,
+            Fault.LOST_MAJORITY,
             Fault.FAILING_CONSUMERS,
             Fault.OTHER_CLIENTS,
             Fault.OTHER_FILES,
@@ -19,27 +24,44 @@ final class SmallDisks {
             Fault.BURST,
             Fault.SMALL_HEAPS);
 
-    private static final long MIN_BYTES = 3 << 20;
+    /// An undecided transaction keeps the log from being deleted. With these limits it does so until a disk is full.
+    static final TransactionLimits CHECKS = new TransactionLimits(Duration.ofSeconds(6), Duration.ofSeconds(2), 1000);
 
-    /// The default retention with lower thresholds. On a real disk, the last 5 % are far more than the 1 MiB that a
-    /// node
-    /// reserves for its own files; on these disks, the last 60 % are.
-    private static final Retention.Limits LIMITS =
-            new Retention.Limits(Retention.Limits.DEFAULT.keep(), Retention.Limits.DEFAULT.maxBytes(), 30, 40);
+    private static final long SMALL_BYTES = 3_584 << 10;
+    private static final long LARGE_BYTES = 8 * SMALL_BYTES;
+    private static final long RETAINED_BYTES = 128 << 10;
+
+    /// Lower thresholds than the default ones. On a real disk, the last 5 % are far more than the 2 MiB that a node
+    /// reserves for its own files and for due messages. On these disks, the last 70 % are.
+    private static final int EARLY_PERCENT = 22, REJECT_PERCENT = 30;
 
     private SmallDisks() {}
 
-    /// Draws a disk's size. In half of the seeds all are equal, and otherwise one fills before the others.
-    static long capacityBytes(World world, NodeId machine) {
-        if (world.random("equal disks").nextBoolean()) return MIN_BYTES;
-        return world.random("disk size of " + machine).nextLong(MIN_BYTES, 2 * MIN_BYTES);
+    /// Returns true if a run with small disks omits the fault. With one disk full and another lost, no majority is left
+    /// to commit a deletion, and an operator must free space.
+    static boolean conflictsWith(Fault fault) {
+        return CONFLICTS.contains(fault) || fault.destroysReplicaData();
+    }
+
+    /// Returns the size of the disk of the member with this number.
+    static long capacityBytes(World world, int member) {
+        return areEqual(world) || member % 3 == 1 ? SMALL_BYTES : LARGE_BYTES;
     }
 
     /// Returns the retention, with the drawn size limit of the topic if no message must outlive it.
     static RetentionPlan retention(RetentionPlan drawn, World world, Set<Fault> faults) {
         boolean isKept =
                 drawn.isTopicSized() && !faults.contains(Fault.UPGRADE) && !SimulatedPops.areEnabled(world, faults);
+        var usual = Retention.Limits.DEFAULT;
+        long maxBytes = areEqual(world) ? usual.maxBytes() : RETAINED_BYTES;
         return new RetentionPlan(
-                LIMITS, RetentionPlan.EVERYTHING.forReplicasBytes(), true, isKept ? drawn.topicKibibytes() : 0);
+                new Retention.Limits(usual.keep(), maxBytes, EARLY_PERCENT, REJECT_PERCENT),
+                RetentionPlan.EVERYTHING.forReplicasBytes(),
+                true,
+                isKept ? drawn.topicKibibytes() : 0);
+    }
+
+    private static boolean areEqual(World world) {
+        return world.random("equal disks").nextBoolean();
     }
 }

@@ -114,7 +114,8 @@ final class SimulationRunTest {
 
         assertThat(plans).hasSizeGreaterThan(1_000);
         assertThat(plans)
-                .filteredOn(plan -> plan.faults().contains(Fault.FOCUSED))
+                .filteredOn(plan ->
+                        plan.faults().contains(Fault.FOCUSED) || plan.faults().contains(Fault.AIMED))
                 .hasSizeGreaterThan(plans.size() / 2);
     }
 

@@ -24,6 +24,7 @@ public final class DiskFaults {
     private long hungUntilNanos;
     private long slowUntilNanos;
     private long slowerNanos;
+    private boolean keepsOnlyDeletions;
     private long crashAtCall = Long.MAX_VALUE;
     private Runnable howToCrash = () -> {};
     private final Runnable whenStallMoved;
@@ -48,6 +49,18 @@ public final class DiskFaults {
     /// Makes the next `count` renames fail, as if the disk had no room for a new name.
     public void failRenames(int count) {
         renamesToFail = count;
+    }
+
+    /// Makes the next power cut keep every deletion that was not fsynced, and lose every other such name change.
+    public void keepOnlyDeletions() {
+        keepsOnlyDeletions = true;
+    }
+
+    /// Returns true once after `keepOnlyDeletions`.
+    boolean keepsOnlyDeletions() {
+        boolean keeps = keepsOnlyDeletions;
+        keepsOnlyDeletions = false;
+        return keeps;
     }
 
     /// Makes the next `count` reads of matching files fail.
@@ -104,6 +117,7 @@ public final class DiskFaults {
     public void clear() {
         fsyncsToFail = writesToFail = readsToFail = renamesToFail = writesToLose = writesToMisdirect = 0;
         crashAtCall = Long.MAX_VALUE;
+        keepsOnlyDeletions = false;
         slowUntilNanos = 0;
         hangUntil(0);
     }

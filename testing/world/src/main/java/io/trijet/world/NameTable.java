@@ -109,10 +109,10 @@ final class NameTable {
     }
 
     /// Simulates a power cut, and returns the number of lost changes.
-    int losePower(RandomGenerator random, double survival) {
+    int losePower(RandomGenerator random, double survival, boolean keepsOnlyDeletions) {
         int lost = 0;
         for (var change : unsynced) {
-            if (random.nextDouble() < survival) apply(change);
+            if (keepsOnlyDeletions ? change instanceof Change.Drop : random.nextDouble() < survival) apply(change);
             else lost++;
         }
         persistedChanges = changes();

@@ -128,7 +128,9 @@ public final class SimulatedDisk implements Disk {
 
     @Override
     public void delete(String name) {
-        boolean dies = medium.changeName(NameChange.DELETE, path + name, 0);
+        boolean dies = table.file(name).isPresent()
+                ? medium.changeName(NameChange.DELETE, path + name, 0)
+                : medium.change(path + name, 0);
         if (dies && medium.random().nextBoolean()) throw medium.die("delete " + path + name);
         table.file(name).ifPresent(file -> medium.pageCache().lookUp("delete", path + name, file));
         if (exists(name)) table.drop(name);

@@ -241,9 +241,10 @@ final class SimulatedMedium {
             case 2 -> 0.5;
             default -> random.nextDouble();
         };
+        boolean keepsOnlyDeletions = faults.keepsOnlyDeletions();
         for (var directory : directories) {
             for (var file : directory.allFiles()) lostSectors += file.losePower(random, survival);
-            lostNames += directory.losePower(random, survival);
+            lostNames += directory.losePower(random, survival, keepsOnlyDeletions);
         }
         pageCache.evictAll();
         powerCuts++;
