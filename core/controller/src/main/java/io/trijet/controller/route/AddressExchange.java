@@ -23,7 +23,8 @@ import java.util.TreeSet;
 ///
 /// Owned by the first shard's lane. Each connected member is sent the addresses and queried for its own until it
 /// responds; this is repeated when this node gains a shard. A member of an earlier version does not listen on this
-/// channel and never responds: after a few attempts it is assumed to have one address for all shards.
+/// channel and never responds. Until the upgrade is finished, a silent member is therefore assumed to have one address
+/// for all shards.
 public final class AddressExchange implements Feature {
     /// The network channel for address messages. Its name cannot clash with a shard's.
     static final String CHANNEL = "client addresses";
@@ -100,12 +101,18 @@ public final class AddressExchange implements Feature {
         if (count == null) return;
         if (count == MAX_REQUESTS) {
             attempts.remove(member);
-            addresses.report(member, List.of());
+            if (mayBeEarlierVersion()) addresses.report(member, List.of());
             return;
         }
         attempts.put(member, count + 1);
         send(member, true);
         context.after(RETRY_NANOS, () -> request(member));
+    }
+
+    /// Returns true if a silent member may run a version that has one address for all shards. Otherwise it is only
+    /// late, and assuming so would send requests that name no broker to the wrong shard.
+    private boolean mayBeEarlierVersion() {
+        return level.current() < FeatureLevel.SESSIONS;
     }
 
     private void send(NodeId member, boolean isRequest) {
@@ -137,7 +144,7 @@ public final class AddressExchange implements Feature {
         /// Exchanges addresses again, because the member may have restarted, possibly with another version.
         @Override
         public void connected(NodeId member) {
-            addresses.connected(member);
+            if (mayBeEarlierVersion()) addresses.connected(member);
             connected.add(member);
             restartRequests(member);
         }

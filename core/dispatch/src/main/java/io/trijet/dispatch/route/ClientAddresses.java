@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class ClientAddresses {
     private final NodeConfig config;
     private final Map<NodeId, List<Address>> reported = new ConcurrentHashMap<>();
-    /// Connected members that have one address for all shards, or have not advertised their addresses yet.
+    /// Connected members that have one address for all shards, or may run a version that advertises none.
     private final Set<NodeId> sharing = ConcurrentHashMap.newKeySet();
 
     public ClientAddresses(NodeConfig config) {
