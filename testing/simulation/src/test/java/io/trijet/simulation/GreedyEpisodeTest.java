@@ -56,13 +56,23 @@ final class GreedyEpisodeTest {
                 new Volley("queries", 2, 2, false, (crowd, _, isNew) -> crowd.send(query, false, isNew)));
     }
 
+    @Test
+    void a_connection_keeps_no_long_group_name_of_a_throttled_pop() throws IOException {
+        var pop = SampleFrames.of(RequestCode.POP_MESSAGE).with("consumerGroup", "x".repeat(20_000));
+        var volley = new Volley("a pop", 1, 1, false, (crowd, _, isNew) -> crowd.send(pop, false, isNew));
+
+        assertCounted(new GreedyEpisode(Obstacle.ELECTION, false, 1, Arrival.NEVER, List.of(volley)));
+    }
+
     private static void assertCounted(Obstacle obstacle, Volley volley) throws IOException {
+        assertCounted(new GreedyEpisode(obstacle, true, 0, Arrival.NEVER, List.of(volley)));
+    }
+
+    private static void assertCounted(GreedyEpisode episode) throws IOException {
         var world = new World(1);
         var violations = new ArrayList<Violation>();
         var cluster = new SimulatedCluster(world, RunPlan.draw(world, OPTIONS), new Situations(), violations::add);
         var site = GreedySite.open(new ScenarioCluster(cluster, violations::add));
-
-        var episode = new GreedyEpisode(obstacle, true, 0, Arrival.NEVER, List.of(volley));
 
         assertThat(GreedyScenario.confirm(episode, site)).isEmpty();
         assertThat(violations).isEmpty();

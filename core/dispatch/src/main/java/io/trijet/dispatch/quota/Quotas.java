@@ -170,7 +170,10 @@ public final class Quotas {
         add(entities, quotas, Kind.CLIENT, clientId(candidate.request), candidate.shard);
         add(entities, quotas, Kind.TOPIC, candidate.topic, candidate.shard);
         add(entities, quotas, Kind.GROUP, candidate.group, candidate.shard);
-        return new QuotaEntities(entities, candidate.group);
+        // A connection's listeners may keep the result, and the group's name is not validated yet.
+        var group = candidate.group;
+        return new QuotaEntities(
+                entities, group == null || group.length() > SettingScope.MAX_NAME_CHARS ? null : group);
     }
 
     private @Nullable String clientId(ArrivedRequest request) {
