@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 ///
 /// `quota` limits the topic's messages per second in both directions, unless it is 0.
 record GreedyEpisode(Obstacle obstacle, boolean isAtLeader, int quota, Arrival arrival, List<Volley> volleys) {
-    private static final int VOLLEY_COUNT = 24;
+    private static final int VOLLEY_COUNT = 28;
     private static final List<Integer> QUOTAS = List.of(0, 0, 0, 1, 1, 50);
     /// Delays the responses to half of an ordinary volley.
     private static final int ORDINARY_QUOTA = Volley.ORDINARY_COUNT / 2;

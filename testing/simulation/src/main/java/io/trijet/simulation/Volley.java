@@ -58,11 +58,15 @@ record Volley(String name, int count, int perConnection, boolean isOneWay, Shape
 
     /// Draws requests that applications send all the time, in their usual size.
     static Volley ordinary(RandomGenerator chance) {
-        var size = new Size(ORDINARY_COUNT, 0, chance.nextInt(3) == 0 ? 2 : ORDINARY_COUNT, chance.nextInt(3) == 0);
-        return switch (chance.nextInt(6)) {
-            case 0 -> ofCalls(Method.RECEIVE_MESSAGE, size, chance);
-            case 1 -> ofCalls(any(List.of(Method.values()), chance), size, chance);
-            case 2 -> ofFrames(SampleFrames.of(RequestCode.SEND_MESSAGE_V2), size, chance);
+        int kind = chance.nextInt(6);
+        boolean isCall = kind < 3;
+        // Version 5 sessions keep most for each host, and the broker for each request.
+        int perConnection = chance.nextInt(4) < (isCall ? 2 : 1) ? 2 : ORDINARY_COUNT;
+        var size = new Size(ORDINARY_COUNT, 0, perConnection, chance.nextInt(4) == 0);
+        return switch (kind) {
+            case 0, 1 -> ofCalls(Method.RECEIVE_MESSAGE, size, chance);
+            case 2 -> ofCalls(any(List.of(Method.values()), chance), size, chance);
+            case 3, 4 -> ofFrames(SampleFrames.of(RequestCode.SEND_MESSAGE_V2), size, chance);
             default -> ofFrames(SampleFrames.of(any(FREQUENT, chance)), size, chance);
         };
     }
@@ -81,7 +85,7 @@ record Volley(String name, int count, int perConnection, boolean isOneWay, Shape
                 isLarge ? chance.nextInt(MIN_LARGE_BYTES, MAX_LARGE_BYTES) : 0,
                 chance.nextInt(4) == 0 ? 2 : SMALL_COUNT,
                 chance.nextInt(4) == 0);
-        return switch (chance.nextInt(10)) {
+        return switch (chance.nextInt(12)) {
             case 0 -> ofCalls(Method.RECEIVE_MESSAGE, size, chance);
             case 1, 2 -> ofCalls(any(List.of(Method.values()), chance), size, chance);
             case 3, 4, 5 -> ofFrames(SampleFrames.of(any(FREQUENT, chance)), size, chance);
