@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
-import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /// Injects a fault at the moment when something rare begins, such as a snapshot or a repair. These last milliseconds,
@@ -11,8 +10,8 @@ import java.util.Set;
 ///
 /// It uses only the kinds of faults that the run has, under the same rules as `FaultSchedule`.
 final class AimedFaults extends FaultSource {
-    /// The limit for each `Beginning`, so that a node that repeats its work after each fault finishes it at last.
-    private static final int MAX_STRIKES = 8;
+    /// The limit until the cluster is healthy again, so that a node that repeats its work after each fault finishes it.
+    private static final int MAX_STRIKES = 4;
 
     /// The time in which retention cuts the log, so that a replica that has lost its own needs a snapshot.
     private static final long CALM_NANOS = 3 * RunPlan.SECOND;
@@ -22,16 +21,20 @@ final class AimedFaults extends FaultSource {
 
     private final List<Fault> kinds;
     private final List<Fault> causes;
+    private final Set<Beginning> targets = EnumSet.noneOf(Beginning.class);
     private final Fault usualKind = Aim.draw(world).strike();
     private final MachineFailures machines = MachineFailures.withShortOutages(this);
     private final DiskFailures disks = new DiskFailures(machines);
     private final DamagedLogs logs = new DamagedLogs(machines);
-    private final Map<Beginning, Integer> strikeCounts = new EnumMap<>(Beginning.class);
+    private int strikeCount;
 
     AimedFaults(FaultInjector injector, SimulatedCluster cluster) {
         super(injector, cluster, cluster.world().random("aimed faults"));
         kinds = cluster.plan().faults().stream().filter(Aim::canStrike).toList();
         causes = cluster.plan().faults().stream().filter(CAUSES::contains).toList();
+        // Most runs spare each frequent beginning, or the cluster would never be healthy enough for the rare ones.
+        for (var beginning : Beginning.values())
+            if (beginning.oneIn() <= 2 || chance.nextInt(3) == 0) targets.add(beginning);
     }
 
     void start() {
@@ -45,9 +48,10 @@ final class AimedFaults extends FaultSource {
     private void provoke() {
         if (isOver()) return;
         boolean isHealthy = cluster.isHealthy();
+        if (isHealthy) strikeCount = 0;
         if (isHealthy && !causes.isEmpty()) {
             switch (causes.get(chance.nextInt(causes.size()))) {
-                case WIPE -> disks.wipeIfOthersAreHealthy(any());
+                case WIPE -> loseData();
                 case ROT_LIVE -> logs.rotLive(injector.corruptedMember().orElseGet(this::any));
                 default -> new LongAbsence(this).begin(any());
             }
@@ -55,18 +59,26 @@ final class AimedFaults extends FaultSource {
         world.after(isHealthy ? RunPlan.SECOND : POLL_NANOS, this::provoke);
     }
 
+    private void loseData() {
+        // Only one member ever loses its checkpoints, because a cluster looks healthy while it waits for the state.
+        if (chance.nextBoolean()) disks.loseCheckpoints(cluster.members().getFirst());
+        else disks.wipeIfOthersAreHealthy(any());
+    }
+
     private void began(Beginning beginning, SimulatedMember member) {
-        if (isOver() || chance.nextInt(beginning.oneIn()) > 0) return;
+        if (isOver() || !targets.contains(beginning) || chance.nextInt(beginning.oneIn()) > 0) return;
         if (beginning == Beginning.RECOVERY) {
             machines.cutPowerAfterDeletion(member);
             return;
         }
-        if (strikeCounts.merge(beginning, 1, Integer::sum) > MAX_STRIKES) return;
-        met(Situation.FAULT_AIMED);
         boolean isUsual = kinds.contains(usualKind) && chance.nextInt(5) > 0;
         var fault = isUsual ? usualKind : kinds.get(chance.nextInt(kinds.size()));
+        // A crash is to interrupt the changes to the disk, which begin only after the snapshot has arrived.
+        boolean isTooEarly = fault == Fault.CRASH_IN_CALL && beginning == Beginning.SNAPSHOT;
+        if (isTooEarly || ++strikeCount > MAX_STRIKES) return;
+        met(Situation.FAULT_AIMED);
         var victim = chance.nextInt(8) > 0 ? member : any();
-        if (fault == Fault.CRASH_IN_CALL) machines.crashInCall(victim, chance.nextInt(3) > 0 ? 0 : chance.nextInt(12));
+        if (fault == Fault.CRASH_IN_CALL) machines.crashInCall(victim, chance.nextInt(4) > 0 ? 0 : chance.nextInt(12));
         else world.after(delayNanos(), () -> strike(fault, victim));
     }
 

@@ -22,13 +22,13 @@ enum Beginning {
     /// The cluster finishes an upgrade.
     UPGRADE(1),
     /// A replica truncates a diverged tail.
-    TRUNCATION(2),
+    TRUNCATION(3),
     /// A member asks for votes, or begins a promotion.
     ELECTION(12),
     /// A leader hands its leadership over.
     TRANSFER(6),
     /// A replica stores a new start of its log, or names a kept file, in order to delete what that replaces.
-    RETENTION(16),
+    RETENTION(8),
     /// A process starts after a crash in the middle of a disk call, and deletes what the crash left behind.
     RECOVERY(1);
 

@@ -71,6 +71,20 @@ final class DiskFailures extends FaultSource {
             replaceDisk(member);
     }
 
+    /// Kills the member and corrupts its checkpoints, so that it keeps its logs and needs only the state of a snapshot.
+    void loseCheckpoints(SimulatedMember member) {
+        met(Situation.CHECKPOINTS_LOST);
+        machines.kill(member);
+        for (int shard = 0; shard < cluster.shards().size(); shard++) {
+            var checkpoints =
+                    member.machine().disk().directory("group-" + shard).directory("checkpoints");
+            for (var name : checkpoints.names()) {
+                int size = checkpoints.bytes(name).length;
+                if (size > 0) checkpoints.rot(name, chance.nextInt(size), chance.nextInt(8));
+            }
+        }
+    }
+
     private void replaceDisk(SimulatedMember member) {
         met(Situation.DISK_WIPED);
         machines.kill(member);

@@ -148,10 +148,10 @@ final class MachineFailures extends FaultSource {
         crashInCall(member, call, chance.nextInt(5) == 0);
     }
 
-    /// Cuts the power in the disk call after the current deletion. That is on the medium, and no other unsynced name.
+    /// Cuts the power soon after the current deletion. Of the names that were not fsynced, only deletions survive.
     void cutPowerAfterDeletion(SimulatedMember member) {
         member.machine().disk().faults().keepOnlyDeletions();
-        crashInCall(member, 1, true);
+        crashInCall(member, 1 + chance.nextInt(5), true);
     }
 
     private void crashInCall(SimulatedMember member, int call, boolean isPower) {

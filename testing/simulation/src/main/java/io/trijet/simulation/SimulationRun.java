@@ -170,6 +170,7 @@ final class SimulationRun {
         new InvariantWatcher(cluster, growth, () -> !guarantee().readsAreStable(), this::violated).start();
         new TwoZoneWatcher(cluster, this::violated).start();
         new HandoverWatcher(cluster, this::violated).start();
+        new SnapshotWatcher(cluster, this::violated).start();
         load.start();
         faults.start();
         if (losesMajority()) {

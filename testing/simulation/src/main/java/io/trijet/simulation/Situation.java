@@ -118,6 +118,7 @@ enum Situation {
     SHARD_ADDED(In.RAFT),
     COPY_GIVEN_UP(In.RAFT),
     DISK_WIPED(In.RAFT),
+    CHECKPOINTS_LOST(In.RAFT),
     BACKUP_COMPLETED,
     BACKUP_INTERRUPTED,
     /// Retention deleted the records that follow a backup, so the next backup needed an empty directory.
