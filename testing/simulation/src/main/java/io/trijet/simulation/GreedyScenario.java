@@ -104,6 +104,7 @@ final class GreedyScenario {
         }
         var disks =
                 site.followers().stream().map(member -> member.machine().disk()).toList();
+        site.followers().forEach(member -> member.expectedExits().diskFills());
         disks.forEach(disk -> disk.limitFreeSpace(0));
         site.fillSegment(crowd);
         lastingGrowth(crowd).ifPresent(stage.reporter(STEADY));

@@ -289,6 +289,7 @@ record RunPlan(
         faults.add(Fault.CHANGE_VOTERS);
         faults.remove(Fault.UPGRADE);
         faults.remove(Fault.OLD_CONFIG);
+        faults.remove(Fault.SMALL_DISKS);
     }
 
     /// Draws a cluster size above three. It is usually five, because a run's cost is proportional to the number of

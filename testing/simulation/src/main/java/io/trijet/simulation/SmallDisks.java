@@ -13,9 +13,9 @@ import java.util.Set;
 /// In half of the seeds all disks are small and nothing expires, so that only early deletion frees them. In the others
 /// a third are small, and retention frees them once no transaction holds the log.
 final class SmallDisks {
-    /// The kinds that keep messages or diverged tails for ever, or that change the retention.
+    /// The kinds that keep messages or diverged tails for ever, change the retention, or need room for new replicas.
     private static final Set<Fault> CONFLICTS = Set.of(
-            Fault.VERSION_5,
+            Fault.VERSION_5, Fault.CHANGE_VOTERS,
             Fault.LOST_MAJORITY,
             Fault.FAILING_CONSUMERS,
             Fault.OTHER_CLIENTS,
