@@ -15,7 +15,8 @@ import java.util.Set;
 final class SmallDisks {
     /// The kinds that keep messages or diverged tails for ever, change the retention, or need room for new replicas.
     private static final Set<Fault> CONFLICTS = Set.of(
-            Fault.VERSION_5, Fault.CHANGE_VOTERS,
+            Fault.VERSION_5,
+            Fault.CHANGE_VOTERS,
             Fault.LOST_MAJORITY,
             Fault.FAILING_CONSUMERS,
             Fault.OTHER_CLIENTS,
@@ -48,10 +49,13 @@ final class SmallDisks {
         return areEqual(world) || member % 3 == 1 ? SMALL_BYTES : LARGE_BYTES;
     }
 
-    /// Returns the retention, with the drawn size limit of the topic if no message must outlive it.
+    /// Returns the retention, with the drawn size limit of the topic if no message must outlive it. Early deletion
+    /// spares a topic with a longer retention, so equal disks have none.
     static RetentionPlan retention(RetentionPlan drawn, World world, Set<Fault> faults) {
-        boolean isKept =
-                drawn.isTopicSized() && !faults.contains(Fault.UPGRADE) && !SimulatedPops.areEnabled(world, faults);
+        boolean isKept = !areEqual(world)
+                && drawn.isTopicSized()
+                && !faults.contains(Fault.UPGRADE)
+                && !SimulatedPops.areEnabled(world, faults);
         var usual = Retention.Limits.DEFAULT;
         long maxBytes = areEqual(world) ? usual.maxBytes() : RETAINED_BYTES;
         return new RetentionPlan(
