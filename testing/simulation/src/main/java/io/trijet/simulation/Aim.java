@@ -20,6 +20,7 @@ record Aim(Fault strike, boolean hasCorruption) {
             Fault.DISK_FULL,
             Fault.DISK_FULL,
             Fault.DISK_FULL,
+            Fault.DISK_FULL,
             Fault.ROT_LIVE,
             Fault.ROT_LIVE,
             Fault.WIPE,
@@ -31,7 +32,7 @@ record Aim(Fault strike, boolean hasCorruption) {
     static Aim draw(World world) {
         var chance = world.random("aim");
         var strike = STRIKES.get(chance.nextInt(STRIKES.size()));
-        return new Aim(strike, strike == Fault.ROT_LIVE || (strike != Fault.WIPE && chance.nextInt(4) == 0));
+        return new Aim(strike, strike == Fault.ROT_LIVE || (strike != Fault.WIPE && chance.nextInt(3) == 0));
     }
 
     static boolean canStrike(Fault fault) {

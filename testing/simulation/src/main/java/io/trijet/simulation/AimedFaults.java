@@ -13,6 +13,11 @@ final class AimedFaults extends FaultSource {
     /// The limit until the cluster is healthy again, so that a node that repeats its work after each fault finishes it.
     private static final int MAX_STRIKES = 4;
 
+    /// The kinds that leave the node running, and so may strike more often.
+    private static final Set<Fault> MILD = Set.of(Fault.DISK_FULL, Fault.ROT_LIVE);
+
+    private static final int MAX_MILD_STRIKES = 40;
+
     /// The time in which retention cuts the log, so that a replica that has lost its own needs a snapshot.
     private static final long CALM_NANOS = 3 * RunPlan.SECOND;
 
@@ -34,7 +39,7 @@ final class AimedFaults extends FaultSource {
         causes = cluster.plan().faults().stream().filter(CAUSES::contains).toList();
         // Most runs spare each frequent beginning, or the cluster would never be healthy enough for the rare ones.
         for (var beginning : Beginning.values())
-            if (beginning.oneIn() <= 2 || chance.nextInt(3) == 0) targets.add(beginning);
+            if (beginning.oneIn() <= 2 || MILD.contains(usualKind) || chance.nextInt(3) == 0) targets.add(beginning);
     }
 
     void start() {
@@ -60,8 +65,7 @@ final class AimedFaults extends FaultSource {
     }
 
     private void loseData() {
-        // Only one member ever loses its checkpoints, because a cluster looks healthy while it waits for the state.
-        if (chance.nextBoolean()) disks.loseCheckpoints(cluster.members().getFirst());
+        if (chance.nextBoolean()) disks.loseCheckpoints(any());
         else disks.wipeIfOthersAreHealthy(any());
     }
 
@@ -75,11 +79,18 @@ final class AimedFaults extends FaultSource {
         var fault = isUsual ? usualKind : kinds.get(chance.nextInt(kinds.size()));
         // A crash is to interrupt the changes to the disk, which begin only after the snapshot has arrived.
         boolean isTooEarly = fault == Fault.CRASH_IN_CALL && beginning == Beginning.SNAPSHOT;
-        if (isTooEarly || ++strikeCount > MAX_STRIKES) return;
+        if (isTooEarly || strikeCount >= maxStrikes(fault, beginning)) return;
+        strikeCount++;
         met(Situation.FAULT_AIMED);
         var victim = chance.nextInt(8) > 0 ? member : any();
-        if (fault == Fault.CRASH_IN_CALL) machines.crashInCall(victim, chance.nextInt(4) > 0 ? 0 : chance.nextInt(12));
+        if (fault == Fault.CRASH_IN_CALL) machines.crashInCall(victim, chance.nextInt(6) > 0 ? 0 : chance.nextInt(12));
         else world.after(delayNanos(), () -> strike(fault, victim));
+    }
+
+    /// Returns the limit of strikes. The later steps of an install have a higher one, or the first would use it up.
+    private static int maxStrikes(Fault fault, Beginning beginning) {
+        if (MILD.contains(fault)) return MAX_MILD_STRIKES;
+        return beginning == Beginning.LOG_RESET && fault == Fault.CRASH_IN_CALL ? 3 * MAX_STRIKES : MAX_STRIKES;
     }
 
     /// Returns 0 half of the time, which is right after the node's current task, and otherwise up to a quarter second.

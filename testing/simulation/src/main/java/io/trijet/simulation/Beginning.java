@@ -6,7 +6,9 @@ enum Beginning {
     /// A leader sends a snapshot.
     SNAPSHOT(1),
     /// A replica stores a snapshot.
-    INSTALL(2),
+    INSTALL(1),
+    /// A replica that has just stored a snapshot creates a segment for the records up to its state.
+    CATCH_UP(1),
     /// A replica notes that it resets its log.
     LOG_RESET(1),
     /// A node finds damage, notes it, or fetches the range.

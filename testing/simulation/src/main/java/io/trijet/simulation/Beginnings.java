@@ -8,9 +8,11 @@ import io.trijet.world.SimulatedDisk.NameChange;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 
 /// Detects each `Beginning` from outside the nodes: in their messages, their file names and their counters.
@@ -31,6 +33,7 @@ final class Beginnings {
     private final SimulatedCluster cluster;
     private final BiConsumer<Beginning, SimulatedMember> listener;
     private final Map<NodeId, SimulatedMember> members = new HashMap<>();
+    private final Set<SimulatedMember> installing = new HashSet<>();
     private final Map<Sign, Long> lastNanos = new HashMap<>();
 
     Beginnings(SimulatedCluster cluster, BiConsumer<Beginning, SimulatedMember> listener) {
@@ -68,8 +71,16 @@ final class Beginnings {
     private void changed(SimulatedMember member, NameChange change, String path) {
         var name = path.substring(path.lastIndexOf('/') + 1);
         int process = member.machine().processes();
-        if (change != NameChange.DELETE)
-            written(change, path, name).ifPresent(what -> saw(what, member.id(), List.of(path, process)));
+        if (name.equals("seed")) {
+            if (change == NameChange.DELETE) installing.remove(member);
+            else installing.add(member);
+        }
+        if (change == NameChange.CREATE && path.contains("/log/") && installing.contains(member))
+            saw(Beginning.CATCH_UP, member.id(), path);
+        else if (change != NameChange.DELETE)
+            written(change, path, name)
+                    .filter(_ -> member.machine().isUp())
+                    .ifPresent(what -> saw(what, member.id(), List.of(path, process)));
         else if (member.isRecoveringFromCrashInCall()) saw(Beginning.RECOVERY, member.id(), process);
     }
 

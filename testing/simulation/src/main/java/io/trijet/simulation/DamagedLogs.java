@@ -33,14 +33,15 @@ final class DamagedLogs extends FaultSource {
     /// left a broken log, which the repair from other replicas would hide.
     static void checkNoneIsFound(SimulatedCluster cluster, Consumer<Violation> violated) {
         if (cluster.plan().faults().stream().anyMatch(Fault::damagesFiles)) return;
-        // A new leader may archive a range again with other bounds. The others then repair their index of it.
-        var metrics = cluster.archive().isPresent()
-                ? List.of(StorageMetric.DAMAGED_RECORDS_FOUND)
-                : List.of(StorageMetric.DAMAGED_RECORDS_FOUND, StorageMetric.DAMAGED_RANGES_FOUND);
-        for (var member : cluster.members())
-            for (var metric : metrics)
-                if (member.machine().meter().count(metric) > 0)
-                    violated.accept(new Violation("crashes damage no log", member.id() + " counted " + metric));
+        for (var member : cluster.members()) {
+            var meter = member.machine().meter();
+            // A new leader may archive a range again with other bounds. The others then repair their index of it.
+            boolean isKeptDamaged = cluster.archive().isEmpty() && meter.count(StorageMetric.DAMAGED_RANGES_FOUND) > 0;
+            if (isKeptDamaged
+                    || meter.wasRaised(StorageMetric.DAMAGED_RANGES)
+                    || meter.count(StorageMetric.DAMAGED_RECORDS_FOUND) > 0)
+                violated.accept(new Violation("crashes damage no file", member.id() + " has found damage"));
+        }
     }
 
     /// Kills the node and flips a bit in its log.
@@ -188,11 +189,18 @@ final class DamagedLogs extends FaultSource {
             else world.after(RunPlan.MILLI, () -> watch(pollsLeft - 1));
         }
 
+        private long safeEnd() {
+            var shard = member.replicas().positions(cluster.shards().get(shardNumber));
+            return shard.orElseThrow().safeEnd();
+        }
+
         private void inject(long position) {
             long segment = position - position % cluster.plan().segmentBytes();
             var name = String.format("%020d", segment);
             var log = member.machine().disk().directory("group-" + shardNumber).directory("log");
             if (cutsPower) machines.cutPower(member);
+            // If only this member has the record, both others are needed for an election, and one may be incomplete.
+            else if (!cluster.isHealthyWithout(member) && position >= safeEnd()) return;
             if (!log.exists(name) || log.bytes(name).length <= position - segment) return;
             damage.to(log, name, position - segment);
             met(cutsPower ? Situation.DAMAGED_IN_A_POWER_CUT : Situation.DAMAGED_BEFORE_INDEXING);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
+import java.util.stream.IntStream;
+
 /// Disks that fail, fill up, stall, or come back empty or rolled back.
 final class DiskFailures extends FaultSource {
     private static final long POLL_NANOS = 100 * RunPlan.MILLI;
@@ -58,7 +60,7 @@ final class DiskFailures extends FaultSource {
     /// other disk is lost or behind, and does nothing once any disk has been corrupted.
     void wipe(SimulatedMember member) {
         if (isOver() || injector.isAnyCorrupted()) return;
-        if (!cluster.isHealthy() || injector.isAnyRolledBack()) {
+        if (!cluster.isHealthy() || isAnotherIncomplete(member)) {
             world.after(POLL_NANOS, () -> wipe(member));
             return;
         }
@@ -67,13 +69,24 @@ final class DiskFailures extends FaultSource {
 
     /// Wipes the member now or never. It may be behind itself, as long as the others are not.
     void wipeIfOthersAreHealthy(SimulatedMember member) {
-        if (!injector.isAnyCorrupted() && !injector.isAnyRolledBack() && cluster.isHealthyWithout(member))
+        if (!injector.isAnyCorrupted() && !isAnotherIncomplete(member) && cluster.isHealthyWithout(member))
             replaceDisk(member);
     }
 
     /// Kills the member and corrupts its checkpoints, so that it keeps its logs and needs only the state of a snapshot.
     void loseCheckpoints(SimulatedMember member) {
+        if (isAnotherIncomplete(member)) return;
         met(Situation.CHECKPOINTS_LOST);
+        var ends = cluster.shards().stream()
+                .map(shard -> indexedEnd(member, shard))
+                .toList();
+        int process = member.machine().processes();
+        injector.lostState(
+                member,
+                () -> member.machine().processes() > process
+                        && IntStream.range(0, ends.size())
+                                .allMatch(shard ->
+                                        indexedEnd(member, cluster.shards().get(shard)) >= ends.get(shard)));
         machines.kill(member);
         for (int shard = 0; shard < cluster.shards().size(); shard++) {
             var checkpoints =
@@ -83,6 +96,17 @@ final class DiskFailures extends FaultSource {
                 if (size > 0) checkpoints.rot(name, chance.nextInt(size), chance.nextInt(8));
             }
         }
+    }
+
+    private static long indexedEnd(SimulatedMember member, String shard) {
+        return member.replicas()
+                .positions(shard)
+                .map(positions -> positions.indexedEnd())
+                .orElse(-1L);
+    }
+
+    private boolean isAnotherIncomplete(SimulatedMember member) {
+        return injector.isAnyRolledBack() || injector.isAnotherStateless(member);
     }
 
     private void replaceDisk(SimulatedMember member) {

@@ -8,7 +8,8 @@ import java.util.regex.Pattern;
 /// violation.
 final class ExpectedExits {
     private static final Pattern DEVICE_ERROR = Pattern.compile("Input/output error$");
-    private static final Pattern DIVERGED_AT_DAMAGE = Pattern.compile("when restarted refetches its log");
+    private static final Pattern FATAL_DAMAGE =
+            Pattern.compile("when restarted refetches its log|a part of a bad sector");
     private static final Pattern FULL_DISK = Pattern.compile("No space left on device$");
     private static final Pattern FULL_LOG = Pattern.compile("/log/\\d{20}: " + FULL_DISK);
 
@@ -27,7 +28,8 @@ final class ExpectedExits {
         wasFilled = true;
     }
 
-    /// Records that the log may be corrupt. If it also diverges there, the process stops in order to fetch it again.
+    /// Records that the log may be corrupt. The process stops if the log also diverges there, or if the device rejects
+    /// a write to a bad sector.
     void logIsDamaged() {
         mayBeDamaged = true;
     }
@@ -35,7 +37,7 @@ final class ExpectedExits {
     boolean includes(Throwable why, boolean isStarting) {
         return (hasBadDisk && isCausedBy(why, DEVICE_ERROR))
                 || (wasFilled && isCausedBy(why, isStarting ? FULL_DISK : FULL_LOG))
-                || (mayBeDamaged && isCausedBy(why, DIVERGED_AT_DAMAGE));
+                || (mayBeDamaged && isCausedBy(why, FATAL_DAMAGE));
     }
 
     private static boolean isCausedBy(Throwable why, Pattern error) {

@@ -5,6 +5,7 @@ import io.trijet.environment.NodeId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /// Injects the planned faults until it is stopped, and then repairs everything. Coordinates the kinds of faults that
 /// depend on each other.
@@ -17,6 +18,7 @@ final class FaultInjector {
     private boolean hasBrokenDisk;
     private boolean isCopyKept;
     private BooleanSupplier isRollbackOver = () -> true;
+    private Predicate<SimulatedMember> isStateless = _ -> false;
     private int corruptedMember = -1;
 
     FaultInjector(SimulatedCluster cluster, SimulatedOperator operator, List<NodeId> clients) {
@@ -77,6 +79,16 @@ final class FaultInjector {
     /// Returns true while a member that was rolled back lacks data, even if the cluster looks healthy.
     boolean isAnyRolledBack() {
         return !isRollbackOver.getAsBoolean();
+    }
+
+    /// Records that the member has lost its checkpoints. It cannot vote until `hasState`, but looks healthy.
+    void lostState(SimulatedMember member, BooleanSupplier hasState) {
+        isStateless = other -> other == member && !hasState.getAsBoolean();
+    }
+
+    /// Returns true while a member other than this one waits for its state.
+    boolean isAnotherStateless(SimulatedMember member) {
+        return cluster.members().stream().anyMatch(other -> other != member && isStateless.test(other));
     }
 
     /// Returns true if the given member's disk may be corrupted. At most one machine's disk is, since the others

@@ -145,13 +145,13 @@ final class MachineFailures extends FaultSource {
 
     /// Ends the process in one of its next changes to the disk, of which 0 is the first.
     void crashInCall(SimulatedMember member, int call) {
-        crashInCall(member, call, chance.nextInt(5) == 0);
+        crashInCall(member, call, chance.nextInt(8) == 0);
     }
 
     /// Cuts the power soon after the current deletion. Of the names that were not fsynced, only deletions survive.
     void cutPowerAfterDeletion(SimulatedMember member) {
         member.machine().disk().faults().keepOnlyDeletions();
-        crashInCall(member, 1 + chance.nextInt(5), true);
+        crashInCall(member, 1 + chance.nextInt(3), true);
     }
 
     private void crashInCall(SimulatedMember member, int call, boolean isPower) {

@@ -102,8 +102,10 @@ record RunPlan(
         int nodes = choice.nodes().orElseGet(() -> isDefault ? 3 : isSmall ? usualNodes : largerCluster(world));
         int shards = isDefault ? 3 : shards(world, faults);
         if (nodes > NodeConfig.MAX_INITIAL_MEMBERS) grow(faults);
+        int shardCount = chosen == ReplicationMode.RAFT ? shards : 1;
         int size = chance.nextInt(3);
         long segmentBytes = isShort ? MIN_SHORT_SEGMENT << (size % 2) : (2 * MIN_SHORT_SEGMENT) << size;
+        if (faults.contains(Fault.SMALL_DISKS)) segmentBytes = SmallDisks.segmentBytes(shardCount);
         var retention = RetentionPlan.draw(keeping, isShort, segmentBytes);
         if (needsArchive && !retention.isTopicKept()) retention = retention.keepingTopic(RetentionPlan.ALL);
         var load = BasicLoad.draw(world.random("load plan"), isShort, choice);
@@ -111,7 +113,7 @@ record RunPlan(
                 chosen,
                 flush,
                 nodes,
-                chosen == ReplicationMode.RAFT ? shards : 1,
+                shardCount,
                 segmentBytes,
                 keeping(retention, faults, world),
                 load(load, faults),

@@ -94,6 +94,8 @@ final class SimulatedLoad {
     /// Slows the producers down after the faults are repaired; see `BasicLoad.slowed`.
     void slowDown() {
         producers.forEach(SimulatedProducer::slowDown);
+        // New transactions would go on holding more log than a small disk takes.
+        if (plan.faults().contains(Fault.SMALL_DISKS)) transactions.forEach(SimulatedTransactions::stop);
     }
 
     /// Returns a condition that holds once every producer has had a send acknowledged after this call.
@@ -114,6 +116,8 @@ final class SimulatedLoad {
         delayed.forEach(DelayedProducer::stop);
         awaitIdle("producers finish", producers);
         awaitIdle("delayed sends finish", delayed);
+        if (plan.faults().contains(Fault.SMALL_DISKS))
+            demands.await("the disks have room again", FINISH_NANOS, () -> SmallDisks.haveRoom(cluster));
         long deliveredNanos = world.nanos() + DelayedProducer.MAX_DELAY_NANOS + 2 * RunPlan.SECOND;
         transactions.forEach(SimulatedTransactions::stop);
         awaitIdle("transactions finish", transactions);

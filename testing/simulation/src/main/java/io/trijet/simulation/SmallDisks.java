@@ -2,6 +2,7 @@
 package io.trijet.simulation;
 
 import io.trijet.cluster.config.TransactionLimits;
+import io.trijet.shard.view.Rejection;
 import io.trijet.storage.Retention;
 import io.trijet.world.World;
 import java.time.Duration;
@@ -13,9 +14,11 @@ import java.util.Set;
 /// In half of the seeds all disks are small and nothing expires, so that only early deletion frees them. In the others
 /// a third are small, and retention frees them once no transaction holds the log.
 final class SmallDisks {
-    /// The kinds that keep messages or diverged tails for ever, change the retention, or need room for new replicas.
+    /// The kinds that keep messages or diverged tails for ever, change the retention, need room for new replicas, or
+    /// make every commit need one particular disk.
     private static final Set<Fault> CONFLICTS = Set.of(
             Fault.VERSION_5,
+            Fault.ZONES,
             Fault.CHANGE_VOTERS,
             Fault.LOST_MAJORITY,
             Fault.FAILING_CONSUMERS,
@@ -28,13 +31,15 @@ final class SmallDisks {
     /// An undecided transaction keeps the log from being deleted. With these limits it does so until a disk is full.
     static final TransactionLimits CHECKS = new TransactionLimits(Duration.ofSeconds(6), Duration.ofSeconds(2), 1000);
 
+    private static final long EQUAL_BYTES = 4_608 << 10;
     private static final long SMALL_BYTES = 3_584 << 10;
     private static final long LARGE_BYTES = 8 * SMALL_BYTES;
     private static final long RETAINED_BYTES = 128 << 10;
 
-    /// Lower thresholds than the default ones. On a real disk, the last 5 % are far more than the 2 MiB that a node
-    /// reserves for its own files and for due messages. On these disks, the last 70 % are.
-    private static final int EARLY_PERCENT = 22, REJECT_PERCENT = 30;
+    /// Lower thresholds than the default ones. On a real disk, the last 5 % hold a second of sends, and the 2 MiB that
+    /// a
+    /// node reserves for its own files and for due messages. These disks need 75 % for that.
+    private static final int EARLY_PERCENT = 20, REJECT_PERCENT = 25;
 
     private SmallDisks() {}
 
@@ -46,7 +51,14 @@ final class SmallDisks {
 
     /// Returns the size of the disk of the member with this number.
     static long capacityBytes(World world, int member) {
-        return areEqual(world) || member % 3 == 1 ? SMALL_BYTES : LARGE_BYTES;
+        if (areEqual(world)) return EQUAL_BYTES;
+        return member % 3 == 1 ? SMALL_BYTES : LARGE_BYTES;
+    }
+
+    /// Returns the segment size. Early deletion frees one segment of each shard at a time, so together they must be a
+    /// noticeable part of the disk.
+    static long segmentBytes(int shardCount) {
+        return shardCount == 1 ? 64 << 10 : 32 << 10;
     }
 
     /// Returns the retention, with the drawn size limit of the topic if no message must outlive it. Early deletion
@@ -63,6 +75,15 @@ final class SmallDisks {
                 RetentionPlan.EVERYTHING.forReplicasBytes(),
                 true,
                 isKept ? drawn.topicKibibytes() : 0);
+    }
+
+    /// Returns true if every shard has a leader that accepts sends. Until then, due messages wait too.
+    static boolean haveRoom(SimulatedCluster cluster) {
+        return cluster.shards().stream()
+                .allMatch(shard -> cluster.leader(shard)
+                        .flatMap(leader -> SimulatedCluster.shard(leader, shard))
+                        .filter(view -> view.rejections().stream().noneMatch(why -> why.kind() == Rejection.Kind.SENDS))
+                        .isPresent());
     }
 
     private static boolean areEqual(World world) {

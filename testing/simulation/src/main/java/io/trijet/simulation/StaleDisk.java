@@ -86,6 +86,7 @@ final class StaleDisk {
     private void restore(Runnable down) {
         injector.releaseRollback();
         boolean isAnyLost = injector.isAnyCorrupted()
+                || injector.isAnotherStateless(member)
                 || (cluster.members().stream().anyMatch(SimulatedMember::wasWiped) && !cluster.isHealthy());
         if (injector.isStopped() || isAnyLost) return;
         cluster.situations().met(Situation.OLDER_COPY_RESTORED);

@@ -45,7 +45,8 @@ final class OpenFile implements DiskFile {
             file.write(position, prefix(bytes));
             throw new IOException(path + ": Input/output error");
         }
-        if (!file.canWrite(position, bytes.byteSize())) throw new IOException(path + ": Input/output error");
+        if (!file.canWrite(position, bytes.byteSize()))
+            throw new IOException("writing a part of a bad sector of " + path + ": Input/output error");
         medium.reserve(file, position, bytes.byteSize(), path);
         medium.world().trace(bytes.toArray(ValueLayout.JAVA_BYTE));
         medium.pageCache().write(file, position, bytes.byteSize());

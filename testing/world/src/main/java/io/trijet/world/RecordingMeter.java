@@ -5,7 +5,9 @@ import io.trijet.environment.Meter;
 import io.trijet.environment.Metric;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
@@ -14,6 +16,7 @@ import java.util.function.LongSupplier;
 public final class RecordingMeter implements Meter {
     private final Map<Metric, Counter> counters = new HashMap<>();
     private final Map<Metric, Long> gauges = new HashMap<>();
+    private final Set<Metric> raisedGauges = new HashSet<>();
 
     private static final class Counter {
         private long sum;
@@ -41,6 +44,7 @@ public final class RecordingMeter implements Meter {
     @Override
     public void set(Metric metric, long value) {
         gauges.put(metric, value);
+        if (value > 0) raisedGauges.add(metric);
     }
 
     @Override
@@ -62,6 +66,11 @@ public final class RecordingMeter implements Meter {
     /// Returns the gauge's last value, or 0 if it was never set.
     public long gauge(Metric metric) {
         return gauges.getOrDefault(metric, 0L);
+    }
+
+    /// Returns true if the gauge was ever above 0.
+    public boolean wasRaised(Metric metric) {
+        return raisedGauges.contains(metric);
     }
 
     /// Returns the sums of all counters that were ever updated, by name.
