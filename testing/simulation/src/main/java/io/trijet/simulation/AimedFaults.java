@@ -82,6 +82,12 @@ final class AimedFaults extends FaultSource {
         if (isTooEarly || strikeCount >= maxStrikes(fault, beginning)) return;
         strikeCount++;
         met(Situation.FAULT_AIMED);
+        // The steps that need space follow these beginnings within a millisecond.
+        boolean isBrief = beginning == Beginning.REPLICA_DELETION || beginning == Beginning.CATCH_UP;
+        if (isBrief && usualKind == Fault.DISK_FULL && kinds.contains(usualKind)) {
+            world.after(0, () -> strike(usualKind, member));
+            return;
+        }
         var victim = chance.nextInt(8) > 0 ? member : any();
         if (fault == Fault.CRASH_IN_CALL) machines.crashInCall(victim, chance.nextInt(6) > 0 ? 0 : chance.nextInt(12));
         else world.after(delayNanos(), () -> strike(fault, victim));

@@ -25,6 +25,7 @@ record BacklogDeadlines(SimulatedCluster cluster) {
     /// Returns the time to decide the transactions. Each round of checks takes a second, and decides only as many as
     /// there is room for waiting decisions.
     long ofTransactions(long pendingCount) {
+        if (cluster.sizes().reduced().isEmpty()) return BASE_NANOS;
         long room = smallest("EndTransactionHandler.MAX_WAITING");
         return BASE_NANOS + pendingCount / Math.min(room, MIN_CHECKS_PER_SECOND) * RunPlan.SECOND;
     }

@@ -150,8 +150,8 @@ final class FaultMix {
     private int percent(Fault fault, int usualPercent) {
         if (fault == Fault.MIRROR || ScenarioRun.SCENARIOS.contains(fault))
             return kind.filter(drawn -> drawn.workload().contains(fault)).isPresent() ? 100 : 0;
-        if (fault == Fault.CHANGE_VOTERS && kind.isPresent())
-            return kind.get() == RunKind.OTHER_RAFT ? GROWING_PERCENT : 0;
+        if (fault == Fault.CHANGE_VOTERS && isGeneral)
+            return kind.orElseThrow() == RunKind.OTHER_RAFT ? GROWING_PERCENT : 0;
         if (PERCENT.containsKey(fault)) return PERCENT.get(fault);
         // These two are settings rather than faults.
         return fault == Fault.SMALL_SIZES || fault == Fault.USERS ? USUAL_PERCENT : usualPercent;
@@ -164,6 +164,8 @@ final class FaultMix {
         // The clusters of mirrors and scenarios do not grow, so they cannot reach every size.
         if (options.nodes().isPresent())
             chosen.removeIf(fault -> fault == Fault.MIRROR || ScenarioRun.SCENARIOS.contains(fault));
+        boolean isOnlyAimed = options.with().stream().noneMatch(Aim::canStrike);
+        if (options.with().contains(Fault.AIMED) && isOnlyAimed) Aim.draw(world).provoke(chosen);
         chosen.addAll(options.with());
         if (options.with().stream().anyMatch(Fault::needsNewVersion)) chosen.remove(Fault.UPGRADE);
         chosen.removeAll(options.without());

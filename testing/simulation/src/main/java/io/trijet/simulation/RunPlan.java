@@ -95,8 +95,9 @@ record RunPlan(
         var keeping = world.random("keeping");
         // A second cluster interacts with the first only through the shared archive.
         boolean needsArchive = choice.with().contains(Fault.SECOND_CLUSTER);
-        boolean isShort =
-                keeping.nextInt(3) > 0 || needsArchive || choice.with().stream().anyMatch(Fault::variesRetention);
+        boolean isShort = keeping.nextInt(3) > 0
+                || needsArchive
+                || choice.with().stream().anyMatch(fault -> fault.variesRetention() || fault == Fault.AIMED);
         var faults = new FaultMix(world, kind, choice).draw(chosen, flush, isShort);
         boolean isSmall = usualNodes < 5 && !faults.contains(Fault.CHANGE_VOTERS);
         int nodes = choice.nodes().orElseGet(() -> isDefault ? 3 : isSmall ? usualNodes : largerCluster(world));

@@ -22,7 +22,7 @@ final class SimulatedOperator {
     private long leaderlessSinceNanos = -1;
     private boolean isAsking;
     private int rejections;
-    private boolean mayAcceptLoss;
+    private boolean isLossPossible;
     private boolean hasAcceptedLoss;
     private boolean hasPromoted;
 
@@ -30,7 +30,6 @@ final class SimulatedOperator {
         this.cluster = cluster;
         world = cluster.world();
         chance = world.random("operator");
-        mayAcceptLoss = cluster.plan().intensity().mayLoseData();
     }
 
     void start() {
@@ -45,7 +44,12 @@ final class SimulatedOperator {
 
     /// Makes the operator accept a possible loss if promotions are rejected, as `recovery.md` says for this case.
     void twoLogsAreIncomplete() {
-        mayAcceptLoss = true;
+        isLossPossible = true;
+    }
+
+    /// Ends that permission, because the member that was rolled back has caught up.
+    void logsAreComplete() {
+        isLossPossible = false;
     }
 
     boolean hasPromoted() {
@@ -95,6 +99,7 @@ final class SimulatedOperator {
     }
 
     private void promote(SimulatedMember member) {
+        boolean mayAcceptLoss = isLossPossible || cluster.plan().intensity().mayLoseData();
         boolean accepts = mayAcceptLoss && rejections >= REJECTIONS_BEFORE_LOSS;
         isAsking = true;
         hasPromoted = true;

@@ -91,12 +91,21 @@ final class StaleDisk {
         if (injector.isStopped() || isAnyLost) return;
         cluster.situations().met(Situation.OLDER_COPY_RESTORED);
         injector.rolledBack(hasCaughtUp());
-        if (mayAnotherBeIncomplete()) injector.operator().twoLogsAreIncomplete();
+        if (mayAnotherBeIncomplete()) {
+            injector.operator().twoLogsAreIncomplete();
+            cluster.world().after(POLL_NANOS, this::awaitCompleteLogs);
+        }
         for (var shard : cluster.shards())
             SimulatedCluster.shard(member, shard).ifPresent(view -> member.rollsBackFrom(view.replication()));
         if (member.machine().isUp()) member.machine().kill();
         member.restore(copy);
         down.run();
+    }
+
+    private void awaitCompleteLogs() {
+        if (injector.isAnyRolledBack() || !cluster.isHealthy())
+            cluster.world().after(POLL_NANOS, this::awaitCompleteLogs);
+        else injector.operator().logsAreComplete();
     }
 
     /// Returns true if, in `sync`, another member runs but does not serve, as while it installs a snapshot. With two
