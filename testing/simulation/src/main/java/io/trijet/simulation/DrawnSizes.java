@@ -49,6 +49,8 @@ final class DrawnSizes {
     /// Draws a capacity or a batch or cache size, between `min` and `usual`.
     long size(NodeId machine, String name, long min, long usual) {
         if (faults.contains(Fault.SMALL_HEAPS) && NEED_LARGE_HEAP.contains(name)) return usual;
+        // A snapshot that is spooled to a file may not use a full disk's reserve, so an operator must free space.
+        if (faults.contains(Fault.SMALL_DISKS) && name.equals("Spool.MAX_HEAP_BYTES")) return usual;
         return faults.contains(Fault.SMALL_SIZES) ? draw(machine, name, min, usual) : usual;
     }
 

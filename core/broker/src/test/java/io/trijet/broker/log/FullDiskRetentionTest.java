@@ -11,13 +11,10 @@ import io.trijet.protocol.RequestCode;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.storage.Retention;
-import io.trijet.storage.Spool;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// Retention frees disks that the log has filled. The log has segments of a MiB, which expire after 2 minutes.
 final class FullDiskRetentionTest {
@@ -69,17 +66,11 @@ final class FullDiskRetentionTest {
         fill(1);
     }
 
-    @ParameterizedTest(name = "the snapshot is spooled to a file: {0}")
-    @ValueSource(booleans = {false, true})
-    void a_full_follower_replaces_a_log_that_its_leader_has_deleted(boolean isSpooled) {
+    @Test
+    void a_full_follower_replaces_a_log_that_its_leader_has_deleted() {
         world.createTopic("T", 1, "");
-        var full = followers().getFirst();
-        if (isSpooled) {
-            full.kill();
-            full.machine().tuning(tunable -> tunable.equals(Spool.MAX_HEAP_BYTES) ? 64 : tunable.standard());
-            full.start();
-        }
         fill(30);
+        var full = followers().getFirst();
         // The log stops at 1 MiB, and indexes take some of that.
         leaveFree(full, MIB - 100_000);
         fill(30);

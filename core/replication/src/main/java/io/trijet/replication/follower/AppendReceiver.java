@@ -377,8 +377,9 @@ public final class AppendReceiver {
         long spoolBytes = Spool.diskBytes(piece.total(), parts.tuning());
         long usedBytes = Spool.diskBytes(snapshotBytes(), parts.tuning());
         long neededBytes = piece.total() + 2 * spoolBytes - usedBytes;
-        // A snapshot that replaces the whole log frees space, so it may use the reserve that the log has left.
-        boolean fitsReserve = piece.at().position() > parts.local().log().end()
+        // A small snapshot that replaces the whole log frees space, so it may use the reserve that the log has left.
+        boolean fitsReserve = spoolBytes == 0
+                && piece.at().position() > parts.local().log().end()
                 && parts.store().hasRoom(neededBytes);
         if (!fitsReserve && mustWaitForRoom(neededBytes)) return;
         if (piece.link() != link || awaitsSnapshot) {
