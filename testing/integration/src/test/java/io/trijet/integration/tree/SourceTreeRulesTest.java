@@ -68,6 +68,9 @@ final class SourceTreeRulesTest {
     private static final Set<String> CALLS_OTHER_PRODUCTS =
             Set.of("ChildMain.java", "KafkaClient.java", "KafkaReader.java", "RemotingConsumers.java");
 
+    /// The simulator's heap census, which reads every field of a class and takes no name from data.
+    private static final String READS_ALL_FIELDS = "ObjectLayout.java";
+
     private static final Set<String> STARTS_PROCESSES = Set.of(
             "ParentProcess.java",
             "SlowDisk.java",
@@ -149,6 +152,7 @@ final class SourceTreeRulesTest {
                 SourceTree.main(),
                 source -> !CALLS_OTHER_PRODUCTS.contains(
                                 source.path().getFileName().toString())
+                        && !source.path().endsWith(READS_ALL_FIELDS)
                         && BYTES_TO_CODE.matcher(withoutComments(source.text())).find(),
                 "decode into records; nothing is loaded, instantiated or called by a name that came as data");
         assertNone(
