@@ -3,6 +3,7 @@ package io.trijet.simulation;
 
 import io.trijet.replication.ReplicationMode;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A seed in which a census compares each node's heap with its budget.
@@ -12,6 +13,7 @@ final class GreedySeedsTest {
             .with(Fault.GREEDY_CLIENTS);
 
     @Test
+    @Tag("long")
     void the_budget_explains_what_greedy_clients_make_a_node_retain() {
         SeedSearch.assertPassUntilMet(OPTIONS, 1, Situation.HEAP_MATCHED_BUDGET);
     }
