@@ -51,6 +51,7 @@ public record GrpcHealth(BooleanSupplier isReady) {
         }
 
         void check() {
+            if (call.isOver()) return;
             var now = health.status(isKnown);
             if (!now.equals(sent)) call.send(now);
             sent = now;
