@@ -86,7 +86,6 @@ final class FaultMix {
     private static final Set<Fault> STARVING = Set.of(
             Fault.BURST,
             Fault.COLD_DISK,
-            Fault.GREEDY_CLIENTS,
             Fault.LASTING_CUT,
             Fault.LOOPS,
             Fault.LOST_MAJORITY,
