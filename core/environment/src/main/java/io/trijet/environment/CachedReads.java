@@ -3,19 +3,22 @@ package io.trijet.environment;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Lets a lane read files without waiting for the disk.
 ///
 /// ```
-/// try {
+/// Job.in(scope, "reading a record", ReadPriority.CLIENT, () -> {
 ///     respond(CachedReads.attempt(() -> log.read(record, position, length)));
-/// } catch (ColdReadException cold) {
-///     cold.load(lane, ReadPriority.CLIENT, this::step);
-/// }
+///     return DONE;
+/// }).run();
 /// ```
 ///
-/// Within an attempt, opening or reading a file that is not in the page cache aborts the attempt. The I/O threads only
+/// Within an attempt, opening or reading a file that is not in the page cache aborts the attempt, and the `Job` loads
+/// it. The I/O threads only
 /// fill the page cache; the lane repeats the read itself, so it cannot race with a truncation or a deletion. Outside an
 /// attempt a cold read blocks, which the simulator reports as a fault.
 public final class CachedReads {
@@ -62,6 +65,27 @@ public final class CachedReads {
     /// Runs `step` like `attempt`.
     public static <E extends Exception> void attemptStep(Step<E> step) throws E, ColdReadException {
         attempt(asRead(step));
+    }
+
+    /// Returns the result of `read` like `attempt`. If it is cold, the load also covers the items that the caller
+    /// will read next, so that a reader that must keep an order still loads in parallel.
+    public static <T extends @Nullable Object, I, E extends Exception> T attemptAhead(
+            Read<T, E> read, Supplier<Stream<I>> next, ColdReadException.Probe<I, E> probe)
+            throws E, ColdReadException {
+        try {
+            return attempt(read);
+        } catch (ColdReadException cold) {
+            throw cold.including(next.get(), probe);
+        }
+    }
+
+    /// Returns the result of `read`, or empty if its data is not cached. Nothing is loaded.
+    public static <T, E extends Exception> Optional<T> ifCached(Read<T, E> read) throws E {
+        try {
+            return Optional.of(attempt(read));
+        } catch (ColdReadException _) {
+            return Optional.empty();
+        }
     }
 
     /// Attempts every item, even after a cold one, so that one exception loads all of them in parallel.

@@ -9,14 +9,15 @@ import io.trijet.environment.Lane;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.Meter;
 import io.trijet.environment.NodeId;
+import io.trijet.environment.Scope;
 import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
 
 /// Identity of one shard, and the environment and lane that it runs in.
 ///
 /// `name` is the broker name on the wire, `number` the shard's index in the cluster. The first shard also holds the
-/// cluster-wide state.
-public record ShardContext(NodeConfig config, String name, int number, Environment environment, Lane lane) {
+/// cluster-wide state. `lane` is the shard's scope: nothing that was given to it runs after the shard has closed.
+public record ShardContext(NodeConfig config, String name, int number, Environment environment, Scope lane) {
     public boolean isFirst() {
         return number == 0;
     }

@@ -11,6 +11,7 @@ import io.trijet.cluster.retention.ClusterRetention;
 import io.trijet.environment.Address;
 import io.trijet.environment.MemoryShare;
 import io.trijet.environment.NodeId;
+import io.trijet.environment.Scope;
 import io.trijet.protocol.Attributes;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.body.TopicConfig;
@@ -172,7 +173,7 @@ public final class ShardFixture {
         node.whenFailed(ShardFixture::fail);
         node.archive(objects);
         var environment = node.start();
-        context = new ShardContext(config, NAME, 0, environment, node.lane(NAME));
+        context = new ShardContext(config, NAME, 0, environment, Scope.on(node.lane(NAME)));
         FeatureLevel.begin(node.disk(), featureLevel);
         var level = FeatureLevel.open(node.disk());
 

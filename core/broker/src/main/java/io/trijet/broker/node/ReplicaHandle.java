@@ -18,6 +18,7 @@ import io.trijet.environment.MemoryShare;
 import io.trijet.environment.NodeId;
 import io.trijet.environment.QueryCaller;
 import io.trijet.environment.ReadPriority;
+import io.trijet.environment.Scope;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.CallOutcome;
 import io.trijet.protocol.CallOutcome.Applied;
@@ -62,7 +63,7 @@ public final class ReplicaHandle implements ShardEndpoint {
 
     private final ShardParts parts;
     private final ShardServices services;
-    private final Lane lane;
+    private final Scope lane;
     private final Log log;
     private final Replication replication;
     private final ShardReplica replica;
@@ -100,10 +101,16 @@ public final class ReplicaHandle implements ShardEndpoint {
     }
 
     private void post(Runnable task) {
-        lane.post(() -> {
-            if (isStartDue.compareAndSet(true, false)) replica.start();
-            task.run();
-        });
+        post(task, () -> {});
+    }
+
+    private void post(Runnable task, Runnable ifClosed) {
+        lane.post(
+                () -> {
+                    if (isStartDue.compareAndSet(true, false)) replica.start();
+                    task.run();
+                },
+                ifClosed);
     }
 
     @Override
@@ -208,7 +215,7 @@ public final class ReplicaHandle implements ShardEndpoint {
     /// Stops accepting requests. Pending requests get a response if their records commit in time; otherwise their
     /// connections are closed.
     public void drain(Runnable whenDrained) {
-        post(() -> replica.drain(whenDrained));
+        post(() -> replica.drain(whenDrained), whenDrained);
     }
 
     /// Returns true while this replica is new, and has not indexed the snapshot's log yet.
@@ -227,20 +234,18 @@ public final class ReplicaHandle implements ShardEndpoint {
 
     /// Publishes the shard's current status, and then runs the callback on the shard's lane.
     public void refreshStatus(Runnable whenTaken) {
-        post(() -> {
-            replica.views().publish();
-            whenTaken.run();
-        });
+        post(
+                () -> {
+                    replica.views().publish();
+                    whenTaken.run();
+                },
+                whenTaken);
     }
 
     /// Runs an operator's read-only query on the shard's lane. An exception fails only the query, not the node.
     private void query(Object request, Runnable whenFailed, Consumer<RequestSteps> firstStep) {
         var guard = replica.guard().stepsOf(request, whenFailed);
-        post(() -> {
-            if (log.isOpen())
-                guard.execute(() -> firstStep.accept(replica.paused().stepsOfQuery(guard, whenFailed)));
-            else whenFailed.run();
-        });
+        post(() -> guard.execute(() -> firstStep.accept(replica.paused().stepsOfQuery(guard, whenFailed))), whenFailed);
     }
 
     /// Runs a query that makes one large, sequential read, which yields to those of clients.

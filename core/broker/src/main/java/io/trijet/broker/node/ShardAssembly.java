@@ -7,6 +7,7 @@ import io.trijet.cluster.config.NodeConfig;
 import io.trijet.cluster.leader.LeaderShare;
 import io.trijet.cluster.retention.ComparedSetting;
 import io.trijet.environment.CachedReads;
+import io.trijet.environment.Scope;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.replication.CheckpointSource;
 import io.trijet.replication.Membership;
@@ -86,7 +87,7 @@ final class ShardAssembly {
         this.membership = membership;
         var environment = node.environment();
         this.context = new ShardContext(
-                config, shard, number, environment, environment.lanes().apply(shard));
+                config, shard, number, environment, Scope.on(environment.lanes().apply(shard)));
     }
 
     /// Waits for the disk. Declaring that lets the consume queues prefetch what they search.

@@ -44,8 +44,9 @@ record ShardParts(
                 context.name() + " on " + context.config().self() + " cannot continue", why);
     }
 
-    /// Closes the shard. None of its components may be used afterwards.
+    /// Closes the shard: first its scope, so that no task finds the files closed.
     void close() {
+        services.context().lane().close();
         services.traffic().close();
         services.storage().housekeeping().stop();
         services.replication().close();

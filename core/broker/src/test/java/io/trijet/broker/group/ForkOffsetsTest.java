@@ -7,6 +7,7 @@ import io.trijet.broker.ConsumerWorld;
 import io.trijet.environment.ColdReadException;
 import io.trijet.environment.MemoryShare;
 import io.trijet.environment.NodeId;
+import io.trijet.environment.Scope;
 import io.trijet.shard.ShardContext;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.index.ConsumeQueues;
@@ -35,7 +36,7 @@ final class ForkOffsetsTest {
         var node = new SimulatedNode(world, new SimulatedNetwork(world), new NodeId("n0"));
         node.tuning(size -> size.name().equals("ForkOffsets.MAX_SEARCHES") ? MAX_SEARCHES : size.standard());
         var config = ConsumerWorld.single(limits -> limits).node(0).config;
-        context = new ShardContext(config, "a", 0, node.start(), node.lane("a"));
+        context = new ShardContext(config, "a", 0, node.start(), Scope.on(node.lane("a")));
         var files = new StorageContext(node.disk().directory("group-0"), context.lane(), node.clock(), node.meter());
         var queues = ConsumeQueues.open(files, new IndexConfig(1000, 1 << 30), IndexMemory.standalone(), why -> {
             throw new UncheckedIOException(why);

@@ -4,6 +4,7 @@ package io.trijet.shard.append;
 import io.trijet.cluster.config.Limit;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Lane;
+import io.trijet.environment.Scope;
 import io.trijet.replication.Acknowledgement;
 import io.trijet.replication.Replication;
 import io.trijet.replication.ReplicationMode;
@@ -32,7 +33,9 @@ public final class Appender {
     private long term;
     private long leadsFrom;
     private long topicDeletionEnd;
-    private boolean open;
+    /// The scope of the term in which this node leads; closed while it does not.
+    private Scope leading;
+
     private boolean fenced;
     private boolean storedOnlyReported = true;
     private long lastTimestamp;
@@ -45,18 +48,25 @@ public final class Appender {
         this.mode = context.config().mode();
         this.clock = context.clock();
         this.lane = context.lane();
+        this.leading = Scope.closedOn(lane);
         this.timeoutNanos = context.config().limits().get(Limit.SLAVE_TIMEOUT);
         this.commitLatency = new AppendLatency(clock.nanos());
     }
 
     /// Returns whether records may be appended now.
     public boolean isOpen() {
-        return open && !fenced;
+        return isLeading() && !fenced;
     }
 
     /// Returns true while this node is the leader, even if new appends are blocked for a leadership transfer.
     public boolean isLeading() {
-        return open;
+        return leading.isOpen();
+    }
+
+    /// Returns the scope of the current leadership, which closes when this node stops leading or its log is
+    /// truncated. It is closed already while the node does not lead.
+    public Scope termScope() {
+        return leading;
     }
 
     /// Returns the log end at the time when this node last became the leader.
@@ -126,7 +136,7 @@ public final class Appender {
     /// `PendingAppends.hasRoom`.
     public void whenSafe(AppendListener waiter) {
         assert lane.isCurrent();
-        assert open : "nothing is reported while not the leader";
+        assert isLeading() : "nothing is reported while not the leader";
         if (log.end() <= replication.safeEnd()) {
             waiter.reported(AppendOutcome.SAFE);
         } else if (replication.acknowledgement() == Acknowledgement.STORED_ONLY) {
@@ -148,17 +158,17 @@ public final class Appender {
 
     /// Starts accepting appends in `newTerm`. Called once the new leader has read the tail of the log.
     public void open(long newTerm) {
-        assert !open : "already open in term " + term;
+        assert !isLeading() : "already open in term " + term;
         term = newTerm;
         leadsFrom = log.end();
         topicDeletionEnd = 0;
-        open = true;
+        leading = Scope.on(lane);
         fenced = false;
     }
 
     /// Stops accepting appends when leadership ends, and completes all pending appends with `UNKNOWN`.
     public void close() {
-        open = false;
+        leading.close();
         waiting.broadcast(AppendOutcome.UNKNOWN);
     }
 

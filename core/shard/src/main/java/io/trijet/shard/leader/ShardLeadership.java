@@ -3,6 +3,7 @@ package io.trijet.shard.leader;
 
 import io.trijet.cluster.config.NodeConfig;
 import io.trijet.environment.NodeId;
+import io.trijet.environment.Scope;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.replication.Acknowledgement;
@@ -47,6 +48,11 @@ public final class ShardLeadership {
     /// Returns whether this node is the leader and accepts writes.
     public boolean isHere() {
         return appender.isOpen();
+    }
+
+    /// Returns the scope for work that only the current leader may do; see `Appender.termScope`.
+    public Scope termScope() {
+        return appender.termScope();
     }
 
     /// Returns whether this leader needs a replica to commit (`sync`), and has none that is in sync.
