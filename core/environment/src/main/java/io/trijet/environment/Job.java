@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.environment;
+import java.util.function.Supplier;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -50,13 +51,16 @@ public final class Job {
         void resume(Runnable next);
     }
 
-    private final Scope scope;
+    private final Supplier<Scope> scopes;
     private final String name;
     private final ReadPriority priority;
     private final Step step;
     private LongSupplier readAheadBytes = () -> 0;
     private @Nullable Consumer<IOException> whenUnreadable;
     private @Nullable Waits waits;
+
+    /// The scope in which the job was last started.
+    private Scope scope;
 
     /// The wait for the next step; null if there is none.
     private @Nullable Wait pending;
@@ -65,8 +69,9 @@ public final class Job {
     private boolean isWokenInStep;
     private boolean isCancelledInStep;
 
-    private Job(Scope scope, String name, ReadPriority priority, Step step) {
-        this.scope = scope;
+    private Job(Supplier<Scope> scopes, String name, ReadPriority priority, Step step) {
+        this.scopes = scopes;
+        this.scope = scopes.get();
         this.name = name;
         this.priority = priority;
         this.step = step;
@@ -74,7 +79,13 @@ public final class Job {
 
     /// Returns an idle job. `name` describes it in the error after a failed read.
     public static Job in(Scope scope, String name, ReadPriority priority, Step step) {
-        return new Job(scope, name, priority, step);
+        return new Job(() -> scope, name, priority, step);
+    }
+
+    /// Returns an idle job that runs in whichever scope is current when it is woken, such as that of each term. The
+    /// scope before must have closed by then.
+    public static Job inEach(Supplier<Scope> scopes, String name, ReadPriority priority, Step step) {
+        return new Job(scopes, name, priority, step);
     }
 
     /// Returns an idle job that attempts `read` until it succeeds, and passes the result on in the same task.
@@ -139,6 +150,10 @@ public final class Job {
 
     /// Ends a sleep, and returns false if a step will follow anyway or must not.
     private boolean needsStep() {
+        if (!scope.isOpen()) {
+            cancel();
+            scope = scopes.get();
+        }
         if (isInStep) isWokenInStep = true;
         else if (pending != null && pending.sleep != null) pending.endEarly(pending.sleep);
         return scope.isOpen() && !isInStep && pending == null;

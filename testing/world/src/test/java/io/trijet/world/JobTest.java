@@ -98,6 +98,21 @@ final class JobTest {
     }
 
     @Test
+    void a_job_that_ended_with_one_term_can_be_woken_in_the_next() {
+        var terms = new ArrayList<>(List.of(Scope.on(scope)));
+        var job = Job.inEach(terms::getLast, "counting", ReadPriority.BACKGROUND, () -> ++stepCount < 3 ? MORE : DONE);
+        onLane(() -> {
+            job.run();
+            terms.getLast().close();
+            terms.add(Scope.on(scope));
+        });
+        assertThat(stepCount).isOne();
+        assertThat(job.isActive()).isFalse();
+        onLane(job::wake);
+        assertThat(stepCount).isEqualTo(3);
+    }
+
+    @Test
     void a_wake_during_the_last_step_is_not_lost() {
         onLane(job(() -> {
             if (stepCount == 1) jobs.getFirst().run();
