@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.append;
 
-/// Outcome of an appended record, as far as it is known.
+/// Outcome of an appended record, as far as it is known. `Write` decides what it means for a request.
 public enum AppendOutcome {
     /// The record is committed, with the guarantee of the replication mode.
     SAFE,
@@ -13,5 +13,10 @@ public enum AppendOutcome {
     FLUSH_TIMEOUT,
     /// This node lost the leadership, so the record may or may not survive. Send no response and close the
     /// connection.
-    UNKNOWN
+    UNKNOWN;
+
+    /// Returns whether leadership was lost, so that the record may or may not survive.
+    public boolean isUnknown() {
+        return this == UNKNOWN;
+    }
 }

@@ -69,6 +69,13 @@ public final class Appender {
         return leading;
     }
 
+    /// Returns false if the write must be rejected because this `sync` master has no slave in sync.
+    /// `hasBacklogRoom` says whether the uncommitted writes of a bounded kind leave room for another.
+    public boolean admits(Write write, boolean hasBacklogRoom) {
+        return replication.acknowledgement() != Acknowledgement.STORED_ONLY
+                || write.isStoredWithoutSlave(hasBacklogRoom);
+    }
+
     /// Returns the log end at the time when this node last became the leader.
     public long leadsFrom() {
         return leadsFrom;

@@ -11,6 +11,7 @@ import io.trijet.replication.Leadership;
 import io.trijet.replication.Replication;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.Appender;
+import io.trijet.shard.append.Write;
 import io.trijet.storage.Log;
 import java.util.ArrayDeque;
 import java.util.Optional;
@@ -53,6 +54,16 @@ public final class ShardLeadership {
     /// Returns the scope for work that only the current leader may do; see `Appender.termScope`.
     public Scope termScope() {
         return appender.termScope();
+    }
+
+    /// Returns false if the write must be rejected because no slave is in sync; see `Write`.
+    public boolean admits(Write write) {
+        return appender.admits(write, false);
+    }
+
+    /// Like `admits`, for a kind of write that is stored without a slave while its backlog has room.
+    public boolean admits(Write write, boolean hasBacklogRoom) {
+        return appender.admits(write, hasBacklogRoom);
     }
 
     /// Returns whether this leader needs a replica to commit (`sync`), and has none that is in sync.
