@@ -59,8 +59,21 @@ public interface Disk {
     /// Returns the size of the file system in bytes.
     long totalBytes() throws IOException;
 
-    /// Returns the free space in bytes.
+    /// Returns the free space in bytes, for reports. Whether a write fits is decided by `hasRoom`.
     long usableBytes() throws IOException;
+
+    /// Returns the free space that the log leaves for the node's other files.
+    long reserveBytes();
+
+    /// Returns whether `bytes` can be written for `purpose`, and leave room for the purposes that precede it.
+    default boolean hasRoom(DiskPurpose purpose, long bytes) throws IOException {
+        return roomBytes(purpose) >= bytes;
+    }
+
+    /// Returns how many bytes can be written for `purpose`; negative if the disk is fuller than that allows.
+    default long roomBytes(DiskPurpose purpose) throws IOException {
+        return purpose.roomBytes(this);
+    }
 
     /// Returns whether existing bytes can be overwritten on a full disk. Copy-on-write file systems (btrfs, ZFS)
     /// need free space even for that.

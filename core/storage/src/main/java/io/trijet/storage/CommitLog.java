@@ -3,6 +3,7 @@ package io.trijet.storage;
 
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.Disk;
+import io.trijet.environment.DiskPurpose;
 import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordKind;
 import java.io.IOException;
@@ -246,13 +247,8 @@ public final class CommitLog implements Log {
     }
 
     @Override
-    public boolean hasRoom(long bytes) throws IOException {
-        return tail.hasRoom(bytes);
-    }
-
-    @Override
-    public boolean hasSpare(long bytes) throws IOException {
-        return tail.spareBytes() >= bytes;
+    public boolean hasRoom(DiskPurpose purpose, long bytes) throws IOException {
+        return tail.hasRoom(purpose, bytes);
     }
 
     @Override

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage;
 
+import io.trijet.environment.DiskPurpose;
 import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordKind;
 import java.io.IOException;
@@ -85,13 +86,9 @@ public interface Log extends AutoCloseable {
     /// the next one. Records are buffered until `write` is called or the buffer is full.
     long append(RecordKind kind, long term, int payloadBytes, Payload payload) throws IOException;
 
-    /// Returns true if the log can grow by `bytes`: they fit into preallocated segments, or the disk has free space
-    /// for them plus a small reserve.
-    boolean hasRoom(long bytes) throws IOException;
-
-    /// Returns true if the disk has free space for `bytes` outside the log, plus a small reserve. Preallocated
-    /// segments do not count as free.
-    boolean hasSpare(long bytes) throws IOException;
+    /// Returns true if the log's disk has room for `bytes`, as `Disk.hasRoom` does. For records, the space that is
+    /// preallocated counts as free, and the disk is asked at most once between two writes unless it is full.
+    boolean hasRoom(DiskPurpose purpose, long bytes) throws IOException;
 
     /// Appends whole records that another member wrote, starting at `end`. Checks all headers, checksums, positions
     /// and the record chain first. On a mismatch nothing is appended, and the `CorruptRecordException` reports the

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage;
 
+import io.trijet.environment.DiskPurpose;
 import io.trijet.storage.Log.LogView;
 import io.trijet.storage.record.RecordKind;
 import io.trijet.storage.record.RecordLayout;
@@ -13,9 +14,6 @@ import java.util.function.Consumer;
 ///
 /// Owned by the log's lane. `failed` is notified of a failed write, after which nothing may be appended.
 final class LogTail implements AutoCloseable {
-    /// The free space that the log leaves for other files on this disk, so that their writes do not fail.
-    static final long RESERVED_BYTES = 1 << 20;
-
     private final StorageContext context;
     private final StorageConfig config;
     private final LogFiles files;
@@ -124,16 +122,13 @@ final class LogTail implements AutoCloseable {
         return end();
     }
 
-    boolean hasRoom(long bytes) throws IOException {
-        long wanted = end() + bytes;
+    boolean hasRoom(DiskPurpose purpose, long bytes) throws IOException {
+        var disk = context.disk();
+        if (!purpose.usesPreallocation()) return disk.hasRoom(purpose, bytes);
+        long wanted = end() + bytes + purpose.leftBytes(disk) - DiskPurpose.LOG.leftBytes(disk);
         if (wanted <= Math.max(preallocator.frontier(), measuredEnd)) return true;
-        measuredEnd = end() + spareBytes();
+        measuredEnd = end() + disk.roomBytes(DiskPurpose.LOG);
         return wanted <= measuredEnd;
-    }
-
-    /// Returns the disk's free space minus the reserve for other files.
-    long spareBytes() throws IOException {
-        return context.disk().usableBytes() - RESERVED_BYTES;
     }
 
     void write() throws IOException {

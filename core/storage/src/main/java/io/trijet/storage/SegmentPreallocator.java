@@ -2,6 +2,7 @@
 package io.trijet.storage;
 
 import io.trijet.environment.Disk.Fsynced;
+import io.trijet.environment.DiskPurpose;
 import io.trijet.environment.Tunable;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -124,7 +125,7 @@ final class SegmentPreallocator {
         var segment = segments.at(frontier).orElseThrow();
         long room = Math.min(bytes, segment.end() - frontier);
         // Retention writes a file before it deletes segments, so zeros must not take the last free blocks.
-        if (context.disk().usableBytes() - room < LogTail.RESERVED_BYTES) throw new IOException("the disk is full");
+        if (!context.disk().hasRoom(DiskPurpose.LOG, room)) throw new IOException("the disk is full");
         segment.write(frontier, ZEROS.asSlice(0, room));
         frontier += room;
         isReported = false;

@@ -4,6 +4,7 @@ package io.trijet.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trijet.environment.DiskPurpose;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,13 +61,15 @@ final class FullDiskTest {
         fixture.persist(log);
         fixture.root().limitFreeSpace(0);
         fixture.on(() -> {
-            assertThat(log.hasRoom(1)).isTrue();
-            assertThat(log.hasRoom(1 << 20)).isFalse();
+            assertThat(log.hasRoom(DiskPurpose.LOG, 1)).isTrue();
+            assertThat(log.hasRoom(DiskPurpose.LOG, 1 << 20)).isFalse();
         });
         fixture.root().limitFreeSpace(3 << 20);
         fixture.on(() -> {
-            assertThat(log.hasRoom(1 << 20)).isTrue();
-            assertThat(log.hasRoom(3 << 20)).as("and some for others").isFalse();
+            assertThat(log.hasRoom(DiskPurpose.LOG, 1 << 20)).isTrue();
+            assertThat(log.hasRoom(DiskPurpose.LOG, 3 << 20))
+                    .as("and some for others")
+                    .isFalse();
         });
     }
 
@@ -224,14 +227,14 @@ final class FullDiskTest {
         fixture.appendAll(log, 1, 0, 5);
         fixture.persist(log);
         fixture.root().limitFreeSpace(4 * 512);
-        fixture.on(() -> assertThat(log.hasRoom(1)).isFalse());
+        fixture.on(() -> assertThat(log.hasRoom(DiskPurpose.LOG, 1)).isFalse());
         // What is no message is not asked for room.
         fixture.on(() -> LogFixture.append(log, 1, "progress"));
         fixture.persist(log);
         assertThat(fixture.failures).isEmpty();
         assertThat(log.persistedEnd()).isEqualTo(log.end());
         fixture.root().restoreFreeSpace();
-        fixture.on(() -> assertThat(log.hasRoom(1)).isTrue());
+        fixture.on(() -> assertThat(log.hasRoom(DiskPurpose.LOG, 1)).isTrue());
         fixture.appendAll(log, 1, 5, 6);
         fixture.persist(log);
         assertThat(mark(fixture)).isEqualTo(log.end());

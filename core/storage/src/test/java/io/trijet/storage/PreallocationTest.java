@@ -3,6 +3,7 @@ package io.trijet.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.environment.DiskPurpose;
 import io.trijet.storage.record.RecordKind;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
@@ -65,7 +66,7 @@ final class PreallocationTest {
     private boolean isFilledAhead(CommitLog log) throws IOException {
         fixture.root().limitFreeSpace(0);
         boolean[] has = new boolean[1];
-        fixture.on(() -> has[0] = log.hasRoom(512));
+        fixture.on(() -> has[0] = log.hasRoom(DiskPurpose.LOG, 512));
         fixture.root().restoreFreeSpace();
         return has[0];
     }

@@ -2,6 +2,7 @@
 package io.trijet.runtime;
 
 import io.trijet.environment.Disk;
+import io.trijet.environment.DiskPurpose;
 import io.trijet.environment.Lane;
 import io.trijet.runtime.pagecache.CleanupThread;
 import io.trijet.runtime.pagecache.ColdReads;
@@ -232,6 +233,11 @@ public final class FileDisk implements Disk, AutoCloseable {
     @Override
     public long usableBytes() throws IOException {
         return store.getUsableSpace();
+    }
+
+    @Override
+    public long reserveBytes() {
+        return DiskPurpose.DEFAULT_RESERVE_BYTES;
     }
 
     @Override

@@ -2,6 +2,7 @@
 package io.trijet.world;
 
 import io.trijet.environment.Disk;
+import io.trijet.environment.DiskPurpose;
 import io.trijet.environment.Lane;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -202,6 +203,11 @@ public final class SimulatedDisk implements Disk {
     @Override
     public long usableBytes() {
         return medium.usableBytes();
+    }
+
+    @Override
+    public long reserveBytes() {
+        return DiskPurpose.DEFAULT_RESERVE_BYTES;
     }
 
     @Override

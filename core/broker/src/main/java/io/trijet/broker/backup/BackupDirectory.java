@@ -4,6 +4,7 @@ package io.trijet.broker.backup;
 import io.trijet.broker.backup.ClusterSource.Cluster;
 import io.trijet.broker.backup.ClusterSource.State;
 import io.trijet.environment.Disk;
+import io.trijet.environment.DiskPurpose;
 import io.trijet.storage.DamagedLogException;
 import io.trijet.storage.DataDirectory;
 import io.trijet.storage.DataDirectory.Identity;
@@ -143,7 +144,7 @@ final class BackupDirectory {
 
     /// Writes a shard's state durably. The state becomes part of the backup once a manifest refers to it.
     void save(int shard, State state) throws IOException {
-        if (root.usableBytes() < 2 * state.bytes().byteSize()) throw BlockingLog.diskIsFull();
+        if (!root.hasRoom(DiskPurpose.RESCUE, 2 * state.bytes().byteSize())) throw BlockingLog.diskIsFull();
         new StoredValue(DataDirectory.shard(root, shard), STATE + state.position()).write(List.of(state.bytes()));
     }
 

@@ -2,6 +2,7 @@
 package io.trijet.broker.backup;
 
 import io.trijet.environment.Disk;
+import io.trijet.environment.DiskPurpose;
 import io.trijet.protocol.HeapBytes;
 import io.trijet.storage.CommitLog;
 import io.trijet.storage.DamagePolicy;
@@ -93,7 +94,7 @@ final class BlockingLog implements AutoCloseable {
     }
 
     private void checkRoom(long bytes) throws IOException {
-        if (!log.hasRoom(bytes)) throw diskIsFull();
+        if (!log.hasRoom(DiskPurpose.LOG, bytes)) throw diskIsFull();
     }
 
     static IOException diskIsFull() {

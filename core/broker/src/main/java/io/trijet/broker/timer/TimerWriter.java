@@ -3,6 +3,7 @@ package io.trijet.broker.timer;
 
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
+import io.trijet.environment.DiskPurpose;
 import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
 import io.trijet.protocol.message.MessageCodec;
@@ -26,8 +27,6 @@ import java.util.Optional;
 final class TimerWriter {
     private static final Tunable MAX_COUNT = new Tunable("TimerWriter.MAX_COUNT", 2048, 1);
     private static final Tunable MAX_BYTES = new Tunable("TimerWriter.MAX_BYTES", 16 << 20, 1);
-    /// The space that is left for other records when delayed messages are written to a nearly full disk.
-    private static final long HEADROOM_BYTES = 1L << 20;
 
     private final TimerLog log;
     private final MessageWriter writer;
@@ -134,7 +133,7 @@ final class TimerWriter {
 
     private boolean hasRoom(int size) {
         try {
-            return log.log().hasRoom(size + HEADROOM_BYTES);
+            return log.log().hasRoom(DiskPurpose.DELAYED_MESSAGE, size);
         } catch (IOException e) {
             throw new UncheckedIOException("space for a delayed message", e);
         }

@@ -4,6 +4,7 @@ package io.trijet.replication.follower;
 import io.trijet.consensus.SnapshotRule;
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
+import io.trijet.environment.DiskPurpose;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.ReplicationMode;
@@ -153,7 +154,7 @@ public final class AppendReceiver {
     /// space, to save the removed records in `diverged/` and to rewrite indexes. The leader gets no response, and
     /// retries later.
     private boolean mustWaitForRoom(long bytes) throws IOException {
-        if (parts.local().log().hasSpare(bytes)) return false;
+        if (parts.local().log().hasRoom(DiskPurpose.COPY, bytes)) return false;
         parts.meter().add(ReplicationMetric.CUTS_PUT_OFF, 1);
         return true;
     }
@@ -261,7 +262,7 @@ public final class AppendReceiver {
         } else if (here >= size) {
             parts.meter().add(ReplicationMetric.REPEATED, 1);
             report(false);
-        } else if (log.isResetting() || !log.hasRoom(size - here)) {
+        } else if (log.isResetting() || !log.hasRoom(DiskPurpose.LOG, size - here)) {
             // Without a response the leader retransmits it later. The existing log is still served
             // meanwhile.
             isFull = true;

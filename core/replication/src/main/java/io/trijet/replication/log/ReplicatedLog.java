@@ -3,6 +3,7 @@ package io.trijet.replication.log;
 
 import io.trijet.consensus.Generation;
 import io.trijet.consensus.TermHistory;
+import io.trijet.environment.DiskPurpose;
 import io.trijet.environment.Environment;
 import io.trijet.environment.Lane;
 import io.trijet.environment.Meter;
@@ -205,7 +206,7 @@ public final class ReplicatedLog {
     public boolean keepUnshared() throws IOException {
         long from = Math.max(sharedEnd.orElse(Long.MAX_VALUE), log.startPosition());
         if (from >= log.end()) return true;
-        if (!log.hasSpare(log.unsavedTailBytes(from))) {
+        if (!log.hasRoom(DiskPurpose.COPY, log.unsavedTailBytes(from))) {
             meter.add(ReplicationMetric.CUTS_PUT_OFF, 1);
             return false;
         }

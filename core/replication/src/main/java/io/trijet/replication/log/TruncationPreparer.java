@@ -3,6 +3,7 @@ package io.trijet.replication.log;
 
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
+import io.trijet.environment.DiskPurpose;
 import io.trijet.environment.Lane;
 import io.trijet.environment.Tunable;
 import io.trijet.replication.CheckpointSource;
@@ -91,7 +92,7 @@ public final class TruncationPreparer {
     }
 
     private boolean step(long position) throws IOException {
-        if (!log.hasSpare(log.unsavedTailBytes(position))) return false;
+        if (!log.hasRoom(DiskPurpose.COPY, log.unsavedTailBytes(position))) return false;
         isBusy = true;
         try {
             if (countedUntil < log.end()) countChunk();

@@ -3,6 +3,7 @@ package io.trijet.replication.recovery;
 
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
+import io.trijet.environment.DiskPurpose;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.Membership;
 import io.trijet.replication.ReplicationMetric;
@@ -272,7 +273,8 @@ public final class RangeRepair {
 
     private boolean canSpool(CorruptRange corruptRange) throws IOException {
         long bytes = Spool.diskBytes(corruptRange.bytes(), parts.tuning());
-        return bytes == 0 || parts.local().log().hasSpare(bytes - Spool.diskBytes(spool.size(), parts.tuning()));
+        return bytes == 0
+                || parts.local().log().hasRoom(DiskPurpose.COPY, bytes - Spool.diskBytes(spool.size(), parts.tuning()));
     }
 
     /// Moves the spooled records to the log. Returns false if they do not match it.

@@ -7,6 +7,7 @@ import io.trijet.cluster.config.NodeConfig;
 import io.trijet.cluster.retention.ClusterRetention;
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
+import io.trijet.environment.DiskPurpose;
 import io.trijet.environment.Lane;
 import io.trijet.environment.NodeId;
 import io.trijet.environment.ReadPriority;
@@ -45,9 +46,6 @@ import org.slf4j.LoggerFactory;
 /// indexes and checkpoints allow.
 public final class Housekeeping {
     private static final Logger logger = LoggerFactory.getLogger(Housekeeping.class);
-    private static final long RESERVED_BYTES = 1 << 16;
-    /// The share of the disk, 1/100, that transactions leave for the files which log deletion must write first.
-    private static final int TRANSACTION_HEADROOM_FRACTION = 100;
     /// The share of the free disk space, 1/4, that the shards may fill with kept messages before they delete the
     /// originals.
     private static final int COPIES_FRACTION = 4;
@@ -151,7 +149,7 @@ public final class Housekeeping {
     private @Nullable String ownRejection(long bytes) {
         try {
             if (fullness != Retention.Fullness.FULL) {
-                if (sources.log.hasRoom(bytes + RESERVED_BYTES)) return null;
+                if (sources.log.hasRoom(DiskPurpose.MESSAGE, bytes)) return null;
                 // The disk has filled up since the last measurement, which the error message quotes.
                 measureDisk();
             }
@@ -167,8 +165,8 @@ public final class Housekeeping {
     public @Nullable String transactionRejection(long bytes) {
         try {
             boolean isExempt = fullness == Retention.Fullness.FULL
-                    && sources.log.hasSpare(diskBytes / TRANSACTION_HEADROOM_FRACTION)
-                    && sources.log.hasRoom(bytes + RESERVED_BYTES);
+                    && sources.log.hasRoom(DiskPurpose.TRANSACTION_END, 0)
+                    && sources.log.hasRoom(DiskPurpose.MESSAGE, bytes);
             return isExempt ? null : ownRejection(bytes);
         } catch (IOException e) {
             throw new UncheckedIOException("disk space of " + config.self(), e);
@@ -330,7 +328,7 @@ public final class Housekeeping {
         cluster.disks().measured(context.number(), diskUsed, (double) reclaimableBytes / Math.max(1, total));
         var before = fullness;
         fullness = Retention.fullness(config.settings().retention(), total, usable);
-        hasRoom = fullness != Retention.Fullness.FULL && sources.log.hasRoom(RESERVED_BYTES);
+        hasRoom = fullness != Retention.Fullness.FULL && sources.log.hasRoom(DiskPurpose.MESSAGE, 0);
         followersRejection =
                 sources.appender.isOpen() ? cluster.disks().followersRejection(voters()) : Optional.empty();
         if (before == fullness) return;

@@ -3,6 +3,7 @@ package io.trijet.storage.kept;
 
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.Disk.DiskFile;
+import io.trijet.environment.DiskPurpose;
 import io.trijet.environment.ObjectStorage;
 import io.trijet.environment.Tunable;
 import io.trijet.storage.CommitLog;
@@ -106,7 +107,8 @@ final class ArchiveBlockCache {
         long first = wanted.position / blockBytes;
         long last = (wanted.position + wanted.bytes - 1) / blockBytes;
         // Blocks beyond the capacity would evict the requested ones, which would then be refetched forever.
-        long capacity = isDiskFull && !log.hasSpare(blockBytes) ? slotCount : context.tuned(MAX_BLOCKS);
+        long capacity =
+                isDiskFull && !log.hasRoom(DiskPurpose.COPY, blockBytes) ? slotCount : context.tuned(MAX_BLOCKS);
         if (last - first >= capacity) {
             if (rejection(wanted.object).isEmpty()) reject(wanted.object, NO_SPACE);
             return Optional.empty();
@@ -198,7 +200,7 @@ final class ArchiveBlockCache {
     private int allocateSlot() throws IOException {
         if (!free.isEmpty()) return free.removeFirst();
         if (slotCount < context.tuned(MAX_BLOCKS)) {
-            isDiskFull = !log.hasSpare(blockBytes);
+            isDiskFull = !log.hasRoom(DiskPurpose.COPY, blockBytes);
             if (!isDiskFull) return slotCount++;
         }
         var oldest = slots.entrySet().iterator();

@@ -3,6 +3,7 @@ package io.trijet.storage.kept;
 
 import io.trijet.environment.Disk.DiskFile;
 import io.trijet.environment.Disk.Fsynced;
+import io.trijet.environment.DiskPurpose;
 import io.trijet.environment.ObjectStorage;
 import io.trijet.environment.Tunable;
 import io.trijet.storage.CommitLog;
@@ -111,7 +112,7 @@ final class ArchivedIndex {
 
     /// Returns true, and ends the download, if the disk has no room for `bytes`.
     private boolean failIfDiskFull(long bytes) throws IOException {
-        if (log.hasSpare(bytes)) return false;
+        if (log.hasRoom(DiskPurpose.COPY, bytes)) return false;
         abort();
         kept.directory().discard(NAME);
         outcome.failed("not enough disk space for its index");

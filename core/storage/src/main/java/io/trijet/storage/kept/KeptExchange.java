@@ -3,6 +3,7 @@ package io.trijet.storage.kept;
 
 import io.trijet.environment.Disk.DiskFile;
 import io.trijet.environment.Disk.Fsynced;
+import io.trijet.environment.DiskPurpose;
 import io.trijet.storage.CommitLog;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.record.RecordLayout;
@@ -329,7 +330,7 @@ public final class KeptExchange {
             }
         }
         // Logs and other transfers use the same disk, so the space is checked again for each chunk.
-        if (!log.hasSpare(piece.total() - piece.offset())) {
+        if (!log.hasRoom(DiskPurpose.COPY, piece.total() - piece.offset())) {
             abortTransfer();
             kept.directory().discard(NAME);
             outcome.accept(ReceiveResult.NO_ROOM);

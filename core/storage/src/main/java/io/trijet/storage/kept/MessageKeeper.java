@@ -4,6 +4,7 @@ package io.trijet.storage.kept;
 import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Disk.DiskFile;
 import io.trijet.environment.Disk.Fsynced;
+import io.trijet.environment.DiskPurpose;
 import io.trijet.environment.Lane.Timer;
 import io.trijet.storage.CommitLog;
 import io.trijet.storage.StorageContext;
@@ -332,7 +333,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
         try {
             if (!copy.tryAcquirePermit()) {
                 context.lane().at(context.clock().nanos() + PERMIT_POLL_NANOS, () -> continueCopy(copy, whenDone));
-            } else if (!log.hasSpare(copy.maxBytes())) {
+            } else if (!log.hasRoom(DiskPurpose.COPY, copy.maxBytes())) {
                 context.meter().add(StorageMetric.KEPT_PUT_OFF, 1);
                 if (!isFullReported)
                     LOG.error("not enough disk space for messages with a longer retention than the log,"
