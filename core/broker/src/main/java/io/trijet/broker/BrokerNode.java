@@ -2,6 +2,7 @@
 package io.trijet.broker;
 
 import io.trijet.broker.admission.AdmissionControl;
+import io.trijet.broker.admission.AdmissionRejection;
 import io.trijet.broker.admission.FirstReadiness;
 import io.trijet.broker.admission.HealthChecks;
 import io.trijet.broker.log.BackupPiece;
@@ -234,7 +235,7 @@ public final class BrokerNode implements AutoCloseable {
     /// Registers a listener that runs on a lane when the node stops or resumes accepting clients. It receives the
     /// reason when client connections must be closed and new ones refused (immediately if that is already the
     /// case), and empty when clients are accepted again.
-    public void onAdmission(Consumer<Optional<String>> listener) {
+    public void onAdmission(Consumer<Optional<AdmissionRejection>> listener) {
         admission.onChange(listener);
     }
 
@@ -342,7 +343,7 @@ public final class BrokerNode implements AutoCloseable {
         return ShardStatus.join(
                 config,
                 startedWallMillis,
-                admission.rejectionReason().or(access()::tooEarly),
+                admission.rejection().map(AdmissionRejection::message).or(access()::tooEarly),
                 shutdown.isDrained(),
                 replicas.all().stream()
                         .filter(shard -> !config.added().isComing(shard.number()))

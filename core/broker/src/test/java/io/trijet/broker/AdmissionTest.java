@@ -3,6 +3,7 @@ package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.broker.admission.AdmissionRejection;
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.replication.ReplicationMode;
@@ -19,7 +20,7 @@ final class AdmissionTest {
     private TestCluster started(ReplicationMode mode, int listening) {
         var cluster = new TestCluster(mode, 3);
         cluster.start();
-        cluster.node(listening).broker().onAdmission(heard::add);
+        cluster.node(listening).broker().onAdmission(why -> heard.add(why.map(AdmissionRejection::message)));
         return cluster;
     }
 
@@ -57,7 +58,7 @@ final class AdmissionTest {
         cluster.node(1).kill();
         cluster.until(() -> heard.size() == 1);
         var late = new ArrayList<Optional<String>>();
-        cluster.node(2).broker().onAdmission(late::add);
+        cluster.node(2).broker().onAdmission(why -> late.add(why.map(AdmissionRejection::message)));
         cluster.until(() -> !late.isEmpty());
         assertThat(late).containsExactlyElementsOf(heard);
     }
@@ -81,7 +82,7 @@ final class AdmissionTest {
     void a_node_that_starts_alone_lets_clients_in_while_the_others_may_still_come() {
         var cluster = new TestCluster(ReplicationMode.RAFT, 3);
         cluster.node(0).start();
-        cluster.node(0).broker().onAdmission(heard::add);
+        cluster.node(0).broker().onAdmission(why -> heard.add(why.map(AdmissionRejection::message)));
         cluster.pass(Duration.ofMillis(4900));
         assertThat(heard).isEmpty();
         cluster.until(() -> heard.size() == 1);

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.environment;
-import java.util.function.Supplier;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Work that takes many tasks of a lane: the job repeats one step until that reports `DONE`, and loads, yields or
@@ -118,6 +119,21 @@ public final class Job {
     public Job whenUnreadable(Consumer<IOException> listener) {
         whenUnreadable = listener;
         return this;
+    }
+
+    /// Has `guard` run each step that follows a wait.
+    public Job guardedBy(Executor guard) {
+        return waitingIn(new Waits() {
+            @Override
+            public boolean pause() {
+                return true;
+            }
+
+            @Override
+            public void resume(Runnable next) {
+                guard.execute(next);
+            }
+        });
     }
 
     public Job waitingIn(Waits owner) {

@@ -2,6 +2,7 @@
 package io.trijet.simulation;
 
 import io.trijet.broker.BrokerNode;
+import io.trijet.broker.admission.AdmissionRejection;
 import io.trijet.broker.node.ShardOpener;
 import io.trijet.cluster.config.NodeConfig;
 import io.trijet.cluster.config.NodeList;
@@ -305,7 +306,7 @@ final class SimulatedMember {
             try {
                 var begun = CachedReads.blocking(() -> open(environment));
                 begun.start();
-                begun.onAdmission(this::onAdmissionChanged);
+                begun.onAdmission(why -> onAdmissionChanged(why.map(AdmissionRejection::message)));
                 var joining = machine.lane(JOINING);
                 joining.post(
                         () -> new JoinRequests(cluster.apply(begun), begun.config(), begun.disks(), started, joining)

@@ -159,11 +159,9 @@ public final class MessageSearch implements Feature {
             int count = topic == null ? 0 : Math.max(topic.readQueues(), topic.writeQueues());
             isScanning = true;
             exchange.whenEnded(() -> isScanning = false);
-            new TagScan(indexes, steps.whenUnreadable(this::fail), request, max, tuning)
-                    .start(
-                            count,
-                            entries ->
-                                    read(entries.stream().map(entry -> new Place(entry.record(), entry.position()))));
+            var scan = new TagScan(indexes, steps.whenUnreadable(this::fail), request, max, tuning);
+            steps.retaining(scan::heapBytes);
+            scan.start(count, found -> read(found.stream().map(entry -> new Place(entry.record(), entry.position()))));
         }
 
         private void fail(IOException why) {
@@ -188,17 +186,11 @@ public final class MessageSearch implements Feature {
                 wait.hold(archived.getFirst(), exchange, steps, this::readRest);
                 return;
             }
-            try {
-                while (!unread.isEmpty() && add(unread.element())) {
-                    unread.remove();
-                    if (unread.isEmpty() || hasTime(begunNanos)) continue;
-                    steps.yieldThen(this::readRest);
-                    return;
-                }
-            } catch (ColdReadException cold) {
-                throw cold.including(
-                        unread.stream().limit(PARALLEL_LOADS).skip(1),
-                        next -> indexes.finder().touch(next.record()));
+            while (!unread.isEmpty() && add(unread.element())) {
+                unread.remove();
+                if (unread.isEmpty() || hasTime(begunNanos)) continue;
+                steps.yieldThen(this::readRest);
+                return;
             }
             respond();
         }
@@ -209,7 +201,10 @@ public final class MessageSearch implements Feature {
 
         /// Adds the message to the response if it matches. Returns false if the response is full.
         private boolean add(Place place) throws ColdReadException {
-            var message = CachedReads.attempt(() -> indexes.finder().bytesAt(place.record(), place.position()));
+            var message = CachedReads.attemptAhead(
+                    () -> indexes.finder().bytesAt(place.record(), place.position()),
+                    () -> unread.stream().limit(PARALLEL_LOADS).skip(1),
+                    next -> indexes.finder().touch(next.record()));
             if (message.isEmpty() || !matches(message.get(), request)) return true;
             if (bytes + message.get().byteSize() > MAX_RESPONSE_BYTES) return false;
             messages.add(message.get());

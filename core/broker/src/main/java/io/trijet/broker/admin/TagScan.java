@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.PriorityQueue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,12 @@ final class TagScan {
 
     private static final Tunable READ_AHEAD_BYTES = new Tunable("TagScan.READ_AHEAD_BYTES", 64 << 10, 0);
 
+    /// The heap size of a queue's cursor with its two searches, and of an entry in a list.
+    private static final int CURSOR_BYTES = 320;
+
+    private static final int ENTRY_BYTES = 56;
+    private static final Comparator<QueueEntry> OLDEST_FIRST = Comparator.comparingLong(QueueEntry::position);
+
     private final ConsumeQueues queues;
     private final StoreTimes times;
     private final RequestSteps steps;
@@ -33,7 +40,11 @@ final class TagScan {
     private final int max;
     private final int entriesAtOnce;
     private final List<Cursor> left = new ArrayList<>();
-    private final List<QueueEntry> found = new ArrayList<>();
+    /// The newest matches so far, of all queues.
+    private final PriorityQueue<QueueEntry> found = new PriorityQueue<>(OLDEST_FIRST);
+
+    /// The number of entries in the cursors' batches.
+    private long batchedCount;
 
     TagScan(
             MessageSearch.Indexes indexes,
@@ -59,12 +70,16 @@ final class TagScan {
         });
     }
 
+    /// Returns the heap size of what the scan keeps between two steps.
+    long heapBytes() {
+        return (long) CURSOR_BYTES * left.size() + ENTRY_BYTES * (batchedCount + found.size());
+    }
+
     /// Scans the next batch of each unfinished queue.
     private void scanRound(Consumer<List<QueueEntry>> whenFound) {
         left.removeIf(Cursor::isOver);
         if (left.isEmpty()) {
-            found.sort(Comparator.comparingLong(QueueEntry::position).reversed());
-            whenFound.accept(found.subList(0, Math.min(max, found.size())));
+            whenFound.accept(found.stream().sorted(OLDEST_FIRST.reversed()).toList());
         } else {
             steps.yieldThen(() -> steps.readEach(left, Cursor::scanBatch, () -> scanRound(whenFound)));
         }
@@ -108,18 +123,25 @@ final class TagScan {
             begin = Math.max(begin, queues.minOffset(queue));
             long from = Math.max(begin, end - entriesAtOnce);
             // Retention may have moved the start during a load.
+            batchedCount -= batch.size();
             if (from != batchStart) batch.clear();
             batchStart = from;
-            queues.addEntries(queue, from, (int) Math.max(0, end - from), batch);
+            try {
+                queues.addEntries(queue, from, (int) Math.max(0, end - from), batch);
+            } finally {
+                batchedCount += batch.size();
+            }
             long readEnd = from + batch.size();
             if (readEnd < Math.min(end, queues.maxOffset(queue)))
                 throw new CorruptRecordException(-1, "no entry of queue " + queue + " at offset " + readEnd);
             for (var entry : batch.reversed()) {
                 if (entry.tagHash() != tagHash || foundCount == max) continue;
                 found.add(entry);
+                if (found.size() > max) found.remove();
                 foundCount++;
             }
             end = from;
+            batchedCount -= batch.size();
             // Clearing the list would keep its array, for each of thousands of queues.
             batch = new ArrayList<>();
         }

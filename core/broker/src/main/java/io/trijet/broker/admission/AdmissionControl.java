@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 /// Decides after each round of the failure detector whether this node accepts clients (`AdmissionRule`), and notifies
 /// its listener. In modes without elections a master may serve alone, so clients are always accepted.
 ///
-/// Owned by the failure detector's lane, except `rejectionReason`. Time during which this node was paused does not
+/// Owned by the failure detector's lane, except `rejection`. Time during which this node was paused does not
 /// count against the other nodes.
 public final class AdmissionControl {
     private static final Logger LOG = LoggerFactory.getLogger(AdmissionControl.class);
@@ -36,11 +36,11 @@ public final class AdmissionControl {
     private final Supplier<List<VotersView>> voters;
     private final Lane lane;
     private final long longestStepNanos;
-    private final List<Consumer<Optional<String>>> listeners = new ArrayList<>();
+    private final List<Consumer<Optional<AdmissionRejection>>> listeners = new ArrayList<>();
     private AdmissionRule.State state = AdmissionRule.State.AT_START;
     private long evaluatedNanos;
     private long changedNanos;
-    private volatile Optional<String> rejectionReason = Optional.empty();
+    private volatile Optional<AdmissionRejection> rejection = Optional.empty();
 
     /// Creates an instance. `voters` supplies each shard's voters: clients are accepted only while some shard has a
     /// live majority. If the list is empty, a majority of all members is required.
@@ -65,16 +65,16 @@ public final class AdmissionControl {
     }
 
     /// Returns the reason why clients are rejected, or empty while they are accepted. Thread-safe.
-    public Optional<String> rejectionReason() {
-        return rejectionReason;
+    public Optional<AdmissionRejection> rejection() {
+        return rejection;
     }
 
     /// Registers a listener, which runs on the lane. It receives the reason when clients must be rejected
     /// (immediately if they already are), and empty when they are accepted again. Thread-safe.
-    public void onChange(Consumer<Optional<String>> listener) {
+    public void onChange(Consumer<Optional<AdmissionRejection>> listener) {
         lane.post(() -> {
             listeners.add(listener);
-            if (!state.areAdmitted()) listener.accept(rejectionReason);
+            if (!state.areAdmitted()) listener.accept(rejection);
         });
     }
 
@@ -84,7 +84,7 @@ public final class AdmissionControl {
         evaluatedNanos = now;
         var before = state;
         state = AdmissionRule.next(before, facts(), awake, config.settings().admission());
-        rejectionReason = Optional.of(state.rejectionReason()).filter(reason -> !reason.isEmpty());
+        rejection = state.rejection();
         if (state.areAdmitted() != before.areAdmitted()) changed(now);
     }
 
@@ -97,11 +97,11 @@ public final class AdmissionControl {
             environment.meter().add(BrokerMetric.DOORS_SHUT, 1);
             LOG.warn(
                     "clients=refused reason=\"{}\" openMillis={} node={}",
-                    state.rejectionReason(),
+                    state.rejection().orElseThrow().message(),
                     millis,
                     config.self());
         }
-        listeners.forEach(listener -> listener.accept(rejectionReason));
+        listeners.forEach(listener -> listener.accept(rejection));
     }
 
     /// Collects the inputs of `AdmissionRule`. A suspected member, which is silent or reports that it cannot keep

@@ -3,6 +3,7 @@ package io.trijet.broker.admission;
 
 import io.trijet.cluster.config.AdmissionDelays;
 import java.time.Duration;
+import java.util.Optional;
 
 /// Decides whether a node accepts clients. Pure.
 ///
@@ -20,34 +21,34 @@ public final class AdmissionRule {
             return alive > members / 2;
         }
 
-        /// Returns the reason for rejecting clients, or an empty string if there is none.
-        String rejectionReason() {
-            if (!localProblem.isEmpty()) return localProblem;
-            return hasMajority() ? "" : "no majority: " + alive + " of " + members + " nodes are alive, " + others;
+        Optional<AdmissionRejection> rejection() {
+            if (!localProblem.isEmpty()) return Optional.of(new AdmissionRejection.LocalProblem(localProblem));
+            if (hasMajority()) return Optional.empty();
+            return Optional.of(new AdmissionRejection.NoMajority(alive, members, others));
         }
     }
 
-    /// The current decision: clients are accepted while `rejectionReason` is empty. `hasSeenMajority` is true once
+    /// The current decision: clients are accepted while `rejection` is empty. `hasSeenMajority` is true once
     /// a majority has been reachable. The decision flips only after a delay; `contraryNanos` is how long a flip has
     /// been pending.
-    record State(boolean hasSeenMajority, String rejectionReason, long contraryNanos) {
-        static final State AT_START = new State(false, "", 0);
+    record State(boolean hasSeenMajority, Optional<AdmissionRejection> rejection, long contraryNanos) {
+        static final State AT_START = new State(false, Optional.empty(), 0);
 
         boolean areAdmitted() {
-            return rejectionReason.isEmpty();
+            return rejection.isEmpty();
         }
     }
 
     /// Returns the next state, given that the node has run for `awakeNanos` since the previous check.
     static State next(State before, Facts facts, long awakeNanos, AdmissionDelays delays) {
         boolean hasSeenMajority = before.hasSeenMajority || facts.hasMajority();
-        var reason = facts.rejectionReason();
+        var reason = facts.rejection();
         if (reason.isEmpty() == before.areAdmitted()) return new State(hasSeenMajority, reason, 0);
         long contrary = before.contraryNanos + awakeNanos;
         boolean isLongEnough = contrary >= limit(before, delays).toNanos();
         return isLongEnough
                 ? new State(hasSeenMajority, reason, 0)
-                : new State(hasSeenMajority, before.rejectionReason, contrary);
+                : new State(hasSeenMajority, before.rejection, contrary);
     }
 
     private static Duration limit(State before, AdmissionDelays delays) {

@@ -2,6 +2,9 @@
 package io.trijet.broker.group;
 
 import io.trijet.dispatch.client.SharedMemberships;
+import io.trijet.environment.Job;
+import io.trijet.environment.Job.Next;
+import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.name.Names;
 import io.trijet.replication.Leadership;
@@ -42,13 +45,13 @@ public final class Departures implements Feature {
     private final OwedTopics owed;
     private final SharedMemberships memberships;
     private final BrokerTopics topics;
+    private final Job round;
 
     /// Since when each topic has been unused, as found in this round and in the one before.
     private Map<Pair, Long> unusedNanos = new HashMap<>();
 
     private Map<Pair, Long> earlierNanos = new HashMap<>();
     private Iterator<String> groups = Collections.emptyIterator();
-    private boolean isRunning;
     private int idleSeconds;
 
     public Departures(
@@ -58,6 +61,7 @@ public final class Departures implements Feature {
         this.owed = owed;
         this.memberships = memberships;
         this.topics = topics;
+        round = Job.inEach(log.leadership()::termScope, "finding departures", ReadPriority.BACKGROUND, this::step);
     }
 
     @Override
@@ -112,19 +116,18 @@ public final class Departures implements Feature {
 
     @Override
     public void everySecond() {
-        if (isRunning || !log.isOpen() || ++idleSeconds < SECONDS_BETWEEN_ROUNDS) return;
+        if (round.isActive() || !log.mayAppend() || ++idleSeconds < SECONDS_BETWEEN_ROUNDS) return;
         idleSeconds = 0;
         earlierNanos = unusedNanos;
         unusedNanos = new HashMap<>();
         groups = ConsumedTopics.groups(log.machine().state()).iterator();
-        step();
+        round.run();
     }
 
-    private void step() {
+    private Next step() {
         int left = context.tuned(STEP_TOPICS);
-        while (left > 0 && groups.hasNext() && log.isOpen()) left -= 1 + visit(groups.next());
-        isRunning = groups.hasNext() && log.isOpen();
-        if (isRunning) context.lane().yieldThen(this::step);
+        while (left > 0 && groups.hasNext() && log.mayAppend()) left -= 1 + visit(groups.next());
+        return groups.hasNext() && log.mayAppend() ? Next.MORE : Next.DONE;
     }
 
     /// Visits one group, and returns the number of its topics.

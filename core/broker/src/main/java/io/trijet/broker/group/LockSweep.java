@@ -2,6 +2,9 @@
 package io.trijet.broker.group;
 
 import io.trijet.broker.group.LockRenewals.LockKey;
+import io.trijet.environment.Job;
+import io.trijet.environment.Job.Next;
+import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.ShardContext;
@@ -11,6 +14,7 @@ import io.trijet.shard.state.QueueLock;
 import io.trijet.shard.state.StateChange;
 import io.trijet.storage.index.QueueKey;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,7 +42,8 @@ final class LockSweep {
     private final LockAges ages;
     private final BiConsumer<String, List<QueueKey>> release;
     private final LockWaiters waiters;
-    private boolean isRunning;
+    private final Job pass;
+    private Iterator<LockTable.Row> rows = Collections.emptyIterator();
     /// The lock clock at the start of this pass, and of the last one that this leader has completed.
     private long beganMillis;
 
@@ -57,25 +62,27 @@ final class LockSweep {
         this.ages = ages;
         this.waiters = waiters;
         this.release = release;
+        pass = Job.inEach(parts.leadership()::termScope, "sweeping locks", ReadPriority.BACKGROUND, this::step);
     }
 
     /// Makes the next pass announce all expired locks, because the last leader may not have.
     void onLeadership() {
         beganMillis = Long.MIN_VALUE;
         announcedMillis = Long.MIN_VALUE;
+        rows = Collections.emptyIterator();
     }
 
     /// Begins a pass, unless one is running.
     void begin() {
-        if (isRunning) return;
+        if (pass.isActive()) return;
         isClockDue = false;
         beganMillis = ages.nowMillis();
-        step(table().rows());
+        rows = table().rows();
+        pass.run();
     }
 
-    private void step(Iterator<LockTable.Row> rows) {
-        isRunning = false;
-        if (!parts.leadership().isHere() || parts.appender().isStalled()) return;
+    private Next step() {
+        if (!parts.leadership().isHere() || parts.appender().isStalled()) return Next.DONE;
         var abandoned = new LinkedHashMap<String, List<QueueKey>>();
         var aged = new LinkedHashMap<Alike, List<QueueKey>>();
         for (int left = context.tuned(STEP); left > 0 && rows.hasNext(); left--) {
@@ -83,13 +90,14 @@ final class LockSweep {
             examine(new LockKey(row.group(), row.queue()), abandoned, aged);
         }
         abandoned.forEach(release);
-        isRunning = rows.hasNext();
         // The clock comes first, so that no logged age lies in its future.
-        if (!aged.isEmpty() || (isClockDue && !isRunning))
+        if (!aged.isEmpty() || (isClockDue && !rows.hasNext()))
             propose(new StateChange.LockClockSet(ages.nowMillis(), table().countedFromMillis()));
         aged.forEach((alike, queues) -> propose(new StateChange.QueuesLocked(alike.group, alike.lock, queues)));
-        if (isRunning) context.lane().yieldThen(() -> step(rows));
-        else announcedMillis = beganMillis;
+        if (rows.hasNext()) return Next.MORE;
+        announcedMillis = beganMillis;
+        rows = Collections.emptyIterator();
+        return Next.DONE;
     }
 
     private void examine(LockKey key, Map<String, List<QueueKey>> abandoned, Map<Alike, List<QueueKey>> aged) {

@@ -8,7 +8,10 @@ import io.trijet.cluster.config.NodeConfig;
 import io.trijet.dispatch.client.Client;
 import io.trijet.dispatch.client.ClientRegistry;
 import io.trijet.environment.Connection;
+import io.trijet.environment.Job;
+import io.trijet.environment.Job.Next;
 import io.trijet.environment.NodeId;
+import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.ShardContext;
@@ -40,6 +43,7 @@ final class RegistrationSender {
     private final FeatureLevel level;
     private final Set<NodeId> peers;
     private final long boot;
+    private final Job sending;
     /// The unique name of each connection: its address and a serial number, because version 5 clients may share an
     /// address.
     private final Map<Connection, String> names = new LinkedHashMap<>();
@@ -53,7 +57,6 @@ final class RegistrationSender {
     private int nextPart;
     private long sequence;
     private long named;
-    private boolean isStepDue;
 
     /// Creates a sender. `peers` is a live view of the set of other nodes.
     RegistrationSender(ShardContext context, ClientRegistry registry, Set<NodeId> peers, FeatureLevel level) {
@@ -62,6 +65,7 @@ final class RegistrationSender {
         this.registry = registry;
         this.peers = peers;
         boot = context.environment().randomness().nextLong();
+        sending = Job.in(context.lane(), "sending registrations", ReadPriority.BACKGROUND, this::step);
     }
 
     /// Sends a message without clients.
@@ -72,31 +76,25 @@ final class RegistrationSender {
     void changed(Connection connection, @Nullable Client client) {
         changes.put(nameOf(connection), Optional.ofNullable(client));
         if (client == null) names.remove(connection);
-        stepAtEndOfPass();
+        sending.wake();
     }
 
     void sendAll(NodeId to) {
         requesters.add(to);
-        stepAtEndOfPass();
+        sending.wake();
     }
 
     private String nameOf(Connection connection) {
         return names.computeIfAbsent(connection, _ -> connection.remote() + "/" + named++);
     }
 
-    private void stepAtEndOfPass() {
-        if (!isStepDue) context.lane().defer(this::step);
-        isStepDue = true;
-    }
-
-    private void step() {
+    private Next step() {
         if (!unsent.isEmpty()) sendPart();
         else {
             if (!changes.isEmpty()) sendChanges();
             if (!requesters.isEmpty()) beginFullState();
         }
-        isStepDue = !changes.isEmpty() || !requesters.isEmpty();
-        if (isStepDue) context.lane().yieldThen(this::step);
+        return changes.isEmpty() && requesters.isEmpty() ? Next.DONE : Next.MORE;
     }
 
     private void sendChanges() {

@@ -3,11 +3,15 @@ package io.trijet.broker.group;
 
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.dispatch.client.SharedMemberships;
+import io.trijet.environment.Job;
+import io.trijet.environment.Job.Next;
+import io.trijet.environment.ReadPriority;
 import io.trijet.protocol.Push;
 import io.trijet.protocol.PushToClient;
 import io.trijet.protocol.body.ConsumeType;
 import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.body.QueueOffsets;
+import io.trijet.replication.Leadership;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.feature.Feature;
 import io.trijet.shard.leader.ShardLeadership;
@@ -69,6 +73,11 @@ public final class ResetPushes implements Feature {
     }
 
     @Override
+    public void leadership(Leadership changed) {
+        schedules.clear();
+    }
+
+    @Override
     public void everySecond() {
         var before = schedules;
         schedules = new HashMap<>();
@@ -77,8 +86,10 @@ public final class ResetPushes implements Feature {
             if (!takesPushes(group)) continue;
             var schedule = Objects.requireNonNullElseGet(before.get(group), Schedule::new);
             schedules.put(group, schedule);
-            if (--schedule.leftSeconds == 0)
-                check(group, schedule, memberships.subscriptions(group).keySet().iterator(), false);
+            if (--schedule.leftSeconds != 0) continue;
+            var check = new Check(group, schedule);
+            Job.in(leadership.termScope(), "pushing resets", ReadPriority.BACKGROUND, check)
+                    .wake();
         }
     }
 
@@ -92,15 +103,26 @@ public final class ResetPushes implements Feature {
                 && !resets.isPaused(group);
     }
 
-    /// Pushes the group's overdue resets, yielding the lane between topics, and then schedules the next check.
-    private void check(String group, Schedule schedule, Iterator<String> topics, boolean hasPushed) {
-        if (topics.hasNext()) {
-            context.lane().yieldThen(() -> check(group, schedule, topics, push(group, topics.next()) || hasPushed));
-        } else if (hasPushed) {
-            schedule.leftSeconds = schedule.repeatSeconds;
-            schedule.repeatSeconds = Math.min(2 * schedule.repeatSeconds, MAX_REPEAT_SECONDS);
-        } else {
-            schedule.leftSeconds = CHECK_SECONDS;
+    /// Pushes a group's overdue resets, one topic in each step, and then schedules the next check.
+    private final class Check implements Job.Step {
+        private final String group;
+        private final Schedule schedule;
+        private final Iterator<String> topics;
+        private boolean hasPushed;
+
+        Check(String group, Schedule schedule) {
+            this.group = group;
+            this.schedule = schedule;
+            topics = memberships.subscriptions(group).keySet().iterator();
+        }
+
+        @Override
+        public Next run() {
+            if (topics.hasNext()) hasPushed |= push(group, topics.next());
+            if (topics.hasNext()) return Next.MORE;
+            schedule.leftSeconds = hasPushed ? schedule.repeatSeconds : CHECK_SECONDS;
+            if (hasPushed) schedule.repeatSeconds = Math.min(2 * schedule.repeatSeconds, MAX_REPEAT_SECONDS);
+            return Next.DONE;
         }
     }
 

@@ -23,7 +23,7 @@ public record UnowedLog(
     }
 
     /// Returns whether this node leads the shard, and may log such a record now.
-    public boolean isOpen() {
+    public boolean mayAppend() {
         return isEnabled()
                 && leadership.isHere()
                 && leadership.isTermSafe()
@@ -37,6 +37,6 @@ public record UnowedLog(
     }
 
     public void append(StateChange change) {
-        if (isOpen()) machine.propose(change, AppendListener.NOBODY);
+        if (mayAppend()) machine.propose(change, AppendListener.NOBODY);
     }
 }

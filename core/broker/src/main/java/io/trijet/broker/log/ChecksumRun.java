@@ -3,8 +3,10 @@ package io.trijet.broker.log;
 
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
-import io.trijet.environment.Lane;
+import io.trijet.environment.Job;
+import io.trijet.environment.Job.Next;
 import io.trijet.environment.ReadPriority;
+import io.trijet.environment.Scope;
 import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
 import io.trijet.shard.request.RequestGuard;
@@ -23,7 +25,7 @@ final class ChecksumRun {
     private static final Tunable READ_AHEAD_BYTES = new Tunable("ChecksumRun.READ_AHEAD_BYTES", 4 << 20, 0);
 
     private final Log log;
-    private final Lane lane;
+    private final Scope lane;
     private final long from;
     private final long to;
     private final List<ChecksumCaller> callers = new ArrayList<>();
@@ -32,7 +34,7 @@ final class ChecksumRun {
     private final int readAheadBytes;
     private long next;
 
-    ChecksumRun(Log log, Lane lane, long from, long to, Tuning tuning) {
+    ChecksumRun(Log log, Scope lane, long from, long to, Tuning tuning) {
         stepBytes = tuning.get(STEP_BYTES);
         readAheadBytes = tuning.get(READ_AHEAD_BYTES);
         this.log = log;
@@ -44,7 +46,8 @@ final class ChecksumRun {
 
     void start(ChecksumCaller caller) {
         callers.add(caller);
-        step();
+        var job = Job.in(lane, "checksum", ReadPriority.BACKGROUND, this::read);
+        guard(job.readingAhead(() -> readAheadBytes).guardedBy(this::guard)::run);
     }
 
     /// Adds `caller` and returns true if this run covers the same range and has not ended.
@@ -59,34 +62,32 @@ final class ChecksumRun {
         return !callers.isEmpty();
     }
 
-    private void step() {
-        if (RequestGuard.outsideShards(lane).run("checksum", this::read)) return;
+    private void guard(Runnable step) {
+        if (RequestGuard.outsideShards(lane).run("checksum", step)) return;
         callers.forEach(ChecksumCaller::failed);
         callers.clear();
     }
 
-    private void read() {
-        if (!isRunning()) return;
-        boolean isGone = !log.isOpen() || next < log.startPosition() || next >= log.writtenEnd();
-        if (next >= to || isGone) {
-            end();
-            return;
-        }
+    private Next read() throws ColdReadException {
+        if (!isRunning()) return Next.DONE;
+        if (next < to && next >= log.startPosition() && next < log.writtenEnd() && addSome()) return Next.MORE;
+        end();
+        return Next.DONE;
+    }
+
+    /// Returns false at a corrupt record, which the log itself handles.
+    private boolean addSome() throws ColdReadException {
         try (var view = CachedReads.attempt(() -> log.view(next, (int) Math.min(stepBytes, to - next)))) {
             crc.update(view.bytes().asByteBuffer());
             next += view.bytes().byteSize();
-        } catch (ColdReadException cold) {
-            cold.load(lane, ReadPriority.BACKGROUND, readAheadBytes, this::step);
-            return;
+            return true;
         } catch (CorruptRecordException _) {
-            // The log itself handles the corrupt record.
-            end();
-            return;
+            return false;
         }
-        lane.yieldThen(this::step);
     }
 
-    private void end() {
+    /// Reports the checksum of what has been read.
+    void end() {
         var reported = List.copyOf(callers);
         callers.clear();
         var result = new LogChecksum(from, Math.min(next, to), (int) crc.getValue());

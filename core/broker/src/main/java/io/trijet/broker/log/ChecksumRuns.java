@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.log;
 
-import io.trijet.environment.Lane;
+import io.trijet.environment.Scope;
 import io.trijet.environment.Tuning;
 import io.trijet.storage.Log;
 import java.util.function.LongSupplier;
@@ -12,15 +12,18 @@ import org.jspecify.annotations.Nullable;
 public final class ChecksumRuns {
     private final Log log;
     private final LongSupplier safeEnd;
-    private final Lane lane;
+    private final Scope lane;
     private final Tuning tuning;
     private @Nullable ChecksumRun latest;
 
-    public ChecksumRuns(Log log, LongSupplier safeEnd, Lane lane, Tuning tuning) {
+    public ChecksumRuns(Log log, LongSupplier safeEnd, Scope lane, Tuning tuning) {
         this.tuning = tuning;
         this.log = log;
         this.safeEnd = safeEnd;
         this.lane = lane;
+        lane.whenClosed(() -> {
+            if (latest != null) latest.end();
+        });
     }
 
     /// Requests the checksum of `[from, to)`. Both ends must be record boundaries, and are clamped to the committed

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// A page of a queue's messages, read from this replica whether or not it is the leader, for operators who browse a
 /// topic.
@@ -121,20 +122,19 @@ public record QueuePage(List<MemorySegment> messages, long next, boolean isAtEnd
             isAwaited = false;
             int left = context.tuned(STEP_ENTRIES);
             long begunNanos = context.clock().nanos();
-            try {
-                while (left > 0 && next != end && CachedReads.attempt(this::addNext)) {
-                    next += wanted.isBackwards ? -1 : 1;
-                    left = context.clock().nanos() - begunNanos < STEP_NANOS ? left - 1 : 0;
-                }
-            } catch (ColdReadException cold) {
-                throw cold.including(
-                        IntStream.range(1, Math.min(PARALLEL_LOADS, wanted.count - found.size()))
-                                .boxed(),
-                        this::touch);
+            while (left > 0 && next != end && CachedReads.attemptAhead(this::addNext, this::distances, this::touch)) {
+                next += wanted.isBackwards ? -1 : 1;
+                left = context.clock().nanos() - begunNanos < STEP_NANOS ? left - 1 : 0;
             }
             if (left == 0 && next != end) steps.yieldThen(this::readRest);
             else if (isAwaited && found.isEmpty()) steps.after(PAUSE_NANOS, this::readRest);
             else whenRead.accept(new QueuePage(found, next, next == end));
+        }
+
+        /// Returns the distances of the later messages that are loaded together with a cold one.
+        private Stream<Integer> distances() {
+            return IntStream.range(1, Math.min(PARALLEL_LOADS, wanted.count - found.size()))
+                    .boxed();
         }
 
         private Optional<QueueEntry> entryAhead(int distance) throws IOException {

@@ -152,7 +152,7 @@ final class FilterProgress {
         var reader = key == null ? null : readers.get(key);
         if (key != null && reader != null) {
             if (context.clock().nanos() - reader.pulledNanos > KEPT_NANOS) remove(key);
-            else if (log.isOpen()) visit(key, reader);
+            else if (log.mayAppend()) visit(key, reader);
         }
         isRunning = !due.isEmpty();
         if (isRunning) context.lane().yieldThen(this::step);

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.start;
 
+import io.trijet.environment.Job;
+import io.trijet.environment.Job.Next;
+import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.StartRequest.Policy;
 import io.trijet.protocol.StartRequest.StartOptions;
@@ -28,6 +31,7 @@ public final class StartSweep implements Feature {
     private final ShardContext context;
     private final StartParts parts;
     private final GroupStarts starts;
+    private final Job round;
     /// The catalog at the beginning of the last round.
     private @Nullable Catalog seen;
     /// Whether some start may still have to become offsets, although the catalog has not changed.
@@ -35,7 +39,6 @@ public final class StartSweep implements Feature {
 
     private Iterator<String> groups = Collections.emptyIterator();
     private boolean isAdopting;
-    private boolean isRunning;
     private int idleSeconds;
     private int requestCount;
 
@@ -43,6 +46,7 @@ public final class StartSweep implements Feature {
         this.context = context;
         this.parts = parts;
         this.starts = starts;
+        round = Job.inEach(parts.leadership()::termScope, "adopting starts", ReadPriority.BACKGROUND, this::step);
     }
 
     @Override
@@ -52,7 +56,7 @@ public final class StartSweep implements Feature {
 
     @Override
     public void everySecond() {
-        if (isRunning || !parts.mayLog()) return;
+        if (round.isActive() || !parts.mayLog()) return;
         var catalog = parts.catalog().get();
         boolean hasChanged = seen == null || !seen.hasStartsAndVersionsOf(catalog);
         if (!hasChanged && ++idleSeconds < SECONDS_BETWEEN_ROUNDS) return;
@@ -63,15 +67,15 @@ public final class StartSweep implements Feature {
         var names = new TreeSet<>(parts.memberships().groups());
         if (isAdopting) names.addAll(catalog.starts().groups());
         groups = names.iterator();
-        step();
+        round.run();
     }
 
-    private void step() {
+    private Next step() {
         int left = context.tuned(STEP_QUEUES);
         while (left > 0 && groups.hasNext() && parts.mayLog()) left -= 1 + visit(groups.next());
-        isRunning = groups.hasNext() && parts.mayLog();
-        if (isRunning) context.lane().yieldThen(this::step);
-        else if (groups.hasNext()) isIncomplete = true;
+        if (groups.hasNext() && parts.mayLog()) return Next.MORE;
+        isIncomplete |= groups.hasNext();
+        return Next.DONE;
     }
 
     /// Visits one group, and returns the number of queues that it has looked at.

@@ -131,6 +131,17 @@ final class ColdQueriesTest {
         });
     }
 
+    @Test
+    void a_search_by_tag_is_charged_for_each_queue_while_it_waits() {
+        world.createTopic("T", 1000);
+        world.settle();
+        evict(10 * MILLI);
+        var peak = new long[1];
+        world.world.observe(MILLI, () -> peak[0] = Math.max(peak[0], budget().usedBytes(MemoryShare.REQUESTS)));
+        ask(RequestCode.QUERY_MESSAGE, byIndex("T", "t1"));
+        assertThat(peak[0]).isGreaterThan(1000 * 200);
+    }
+
     private MemoryBudget budget() {
         return node.broker().parts().environment().memory();
     }

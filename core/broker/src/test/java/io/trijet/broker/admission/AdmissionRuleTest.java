@@ -9,6 +9,7 @@ import io.trijet.broker.admission.AdmissionRule.Facts;
 import io.trijet.broker.admission.AdmissionRule.State;
 import io.trijet.cluster.config.AdmissionDelays;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -86,11 +87,14 @@ final class AdmissionRuleTest {
 
     @Test
     void the_reason_names_what_is_missing_as_it_is_now() {
-        var shut = new State(true, "no majority: 1 of 3 nodes are alive, n1 is SUSPECT (silent)", 0);
+        var shut = new State(true, Optional.of(new AdmissionRejection.NoMajority(1, 3, "n1 is SUSPECT (silent)")), 0);
         var next = AdmissionRule.next(shut, facts("1"), STEP_NANOS, AdmissionDelays.standard());
-        assertThat(next.rejectionReason()).isEqualTo("no majority: 1 of 3 nodes are alive, n1 is DOWN (silent)");
+        assertThat(next.rejection().orElseThrow().message())
+                .isEqualTo("no majority: 1 of 3 nodes are alive, n1 is DOWN (silent)");
         assertThat(AdmissionRule.next(next, facts("t"), STEP_NANOS, AdmissionDelays.standard())
-                        .rejectionReason())
+                        .rejection()
+                        .orElseThrow()
+                        .message())
                 .isEqualTo("the disk is not completing writes");
     }
 

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.log;
+import io.trijet.environment.Lane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.WaitingCaller;
 import io.trijet.environment.NodeId;
+import io.trijet.environment.Scope;
 import io.trijet.environment.Tuning;
 import io.trijet.storage.CommitLog;
 import io.trijet.storage.DamagePolicy;
@@ -26,6 +28,7 @@ final class ChecksumRunsTest {
 
     private final World world = new World(1);
     private final SimulatedNode machine = new SimulatedNode(world, new SimulatedNetwork(world), new NodeId("n0"));
+    private final Scope scope = Scope.on(startedLane());
     private final WaitingCaller first = new WaitingCaller();
     private final WaitingCaller second = new WaitingCaller();
 
@@ -43,6 +46,7 @@ final class ChecksumRunsTest {
     void a_run_over_a_log_that_is_closed_meanwhile_ends_there() {
         onLane((log, runs) -> {
             runs.request(0, END, first);
+            scope.close();
             log.close();
         });
         assertThat(first.answer().map(LogChecksum::to)).contains((long) SEGMENT);
@@ -80,17 +84,21 @@ final class ChecksumRunsTest {
         assertThat(second.answer().map(LogChecksum::from)).contains((long) SEGMENT);
     }
 
+    private Lane startedLane() {
+        machine.start();
+        return machine.lane("group");
+    }
+
     private interface Work {
         void on(CommitLog log, ChecksumRuns runs) throws IOException;
     }
 
     /// Does the work on the lane of a log of three segments, and lets all that follows happen.
     private void onLane(Work work) {
-        machine.start();
         machine.lane("group").run(() -> {
             try {
                 var log = log();
-                work.on(log, new ChecksumRuns(log, log::writtenEnd, machine.lane("group"), Tuning.STANDARD));
+                work.on(log, new ChecksumRuns(log, log::writtenEnd, scope, Tuning.STANDARD));
             } catch (IOException e) {
                 throw new AssertionError(e);
             }
