@@ -13,6 +13,8 @@ import io.trijet.replication.Replication;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.Appender;
 import io.trijet.shard.append.PendingAppends;
+import io.trijet.shard.append.Write;
+import io.trijet.shard.request.Completion;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.storage.Log;
@@ -135,11 +137,8 @@ public final class ConsumerOffsets {
         }
         machine.flushOffsets();
         var found = read.get();
-        appender.whenSafe(outcome -> {
-            var whenLost = "leadership was lost before the progress was safe";
-            if (needsDurable(exchange)) exchange.endCommitted(outcome, whenLost, () -> report.accept(found));
-            else exchange.endStored(outcome, whenLost, () -> report.accept(found));
-        });
+        var write = needsDurable(exchange) ? Write.DURABLE_OFFSET_READ : Write.OFFSET_READ;
+        appender.whenSafe(new Completion(write, exchange, () -> report.accept(found)));
     }
 
     static boolean needsDurable(Exchange exchange) {

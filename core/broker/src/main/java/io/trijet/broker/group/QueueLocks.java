@@ -19,8 +19,11 @@ import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.append.AppendOutcome;
 import io.trijet.shard.append.Appender;
+import io.trijet.shard.append.Write;
+import io.trijet.shard.append.WriteResult;
 import io.trijet.shard.feature.Feature;
 import io.trijet.shard.leader.ShardLeadership;
+import io.trijet.shard.request.Completion;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.state.Catalog;
@@ -117,7 +120,8 @@ public final class QueueLocks implements Feature {
 
     private void lock(ConsumerRequest.LockQueues request, Exchange exchange) {
         var requested = request.queues();
-        if (exchange.rejectIfPresent(ResponseCode.INVALID_PARAMETER, fault(requested))) return;
+        rejection(requested).ifPresent(exchange::answer);
+        if (exchange.isAnswered()) return;
         if (!leadership.isHere()) {
             // Only the leader knows when a lock was last renewed.
             exchange.answer(leadership.notLeader());
@@ -137,11 +141,14 @@ public final class QueueLocks implements Feature {
         });
     }
 
-    private static Optional<String> fault(QueueLockRequest requested) {
+    private static Optional<Response> rejection(QueueLockRequest requested) {
         if (requested.queues().size() > MAX_AT_ONCE)
-            return Optional.of(requested.queues().size() + " queues in one request; at most " + MAX_AT_ONCE
-                    + " can be locked at once: request the others separately");
-        return NameRules.validateClientId(requested.clientId());
+            return Optional.of(Response.reject(
+                    ResponseCode.INVALID_PARAMETER,
+                    requested.queues().size() + " queues in one request; at most " + MAX_AT_ONCE
+                            + " can be locked at once: request the others separately"));
+        return NameRules.validateClientId(requested.clientId())
+                .map(why -> Response.reject(ResponseCode.INVALID_PARAMETER, why));
     }
 
     /// Locks the queues. Called once leadership is confirmed, so no other node can have granted them.
@@ -241,18 +248,18 @@ public final class QueueLocks implements Feature {
             List<MessageQueue> wanted,
             long proposal,
             Exchange exchange) {
-        switch (outcome) {
-            case SAFE -> {
+        switch (Write.QUEUE_LOCK.resultOf(outcome)) {
+            case WriteResult.Succeeded _ -> {
                 for (var queue : wanted) uncommitted.remove(new LockKey(requested.group(), key(queue)), proposal);
                 var all = new ArrayList<>(held);
                 all.addAll(wanted);
                 if (!exchange.isAnswered()) exchange.answer(locked(all));
             }
-            case NO_REPLICA, REPLICA_TIMEOUT, FLUSH_TIMEOUT -> {
+            case WriteResult.Uncommitted _ -> {
                 context.meter().add(BrokerMetric.LOCKS_UNSAFE, 1);
                 if (!exchange.isAnswered()) exchange.answer(locked(held));
             }
-            case UNKNOWN -> passOn(requested, exchange);
+            case WriteResult.Unknown _ -> passOn(requested, exchange);
         }
     }
 
@@ -260,7 +267,8 @@ public final class QueueLocks implements Feature {
     /// change has lost.
     private void unlock(ConsumerRequest.UnlockQueues request, Exchange exchange) {
         var requested = request.queues();
-        if (exchange.rejectIfPresent(ResponseCode.INVALID_PARAMETER, fault(requested))) return;
+        rejection(requested).ifPresent(exchange::answer);
+        if (exchange.isAnswered()) return;
         boolean isUnregistered =
                 "true".equals(exchange.request().fields().get(ConsumerRequest.UnlockQueues.UNREGISTERED));
         var owned = isUnregistered ? leftBehind(requested) : owned(requested);
@@ -269,14 +277,10 @@ public final class QueueLocks implements Feature {
         else if (parts.appender.isStalled()) {
             release(requested.group(), owned);
             exchange.answer(Response.ok());
-        } else
-            release(
-                    requested.group(),
-                    owned,
-                    outcome -> exchange.endStored(
-                            outcome,
-                            "leadership was lost while queues were being unlocked",
-                            () -> exchange.answer(Response.ok())));
+        } else {
+            var completion = new Completion(Write.QUEUE_UNLOCK, exchange, () -> exchange.answer(Response.ok()));
+            release(requested.group(), owned, completion);
+        }
     }
 
     private List<QueueKey> owned(QueueLockRequest requested) {

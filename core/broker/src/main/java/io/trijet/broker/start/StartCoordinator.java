@@ -9,7 +9,9 @@ import io.trijet.protocol.StartRequest.StartOptions;
 import io.trijet.protocol.StartRequest.StoreStart;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
+import io.trijet.shard.append.Write;
 import io.trijet.shard.feature.Feature;
+import io.trijet.shard.request.Completion;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.state.GroupStart;
@@ -125,9 +127,7 @@ public final class StartCoordinator implements Feature {
         var start = stored(options);
         var unstored = new ShardStart(options.policy() != Policy.UNSUBSCRIBED, List.of());
         var response = (start == null ? unstored : ShardStart.of(start, request.shard())).toResponse();
-        parts.appender()
-                .whenSafe(outcome -> exchange.endStored(
-                        outcome, "leadership was lost before the start was safe", () -> exchange.answer(response)));
+        parts.appender().whenSafe(new Completion(Write.GROUP_START, exchange, () -> exchange.answer(response)));
     }
 
     private boolean mayStore(StateChange.StartStored change, boolean isNew) {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.log;
-import io.trijet.environment.Lane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.WaitingCaller;
+import io.trijet.environment.Lane;
 import io.trijet.environment.NodeId;
 import io.trijet.environment.Scope;
 import io.trijet.environment.Tuning;
