@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.cluster.config.Limit;
 import io.trijet.cluster.config.NameServerSettings;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
@@ -306,7 +307,7 @@ class ForeignBrokersTest {
         assertThat(register(old, who, version(1), large).code()).isZero();
 
         assertThat(register(old, who, version(2), further).code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
-        var others = memory.open(MemoryShare.CLIENTS);
+        var others = memory.open(MemoryHolder.SESSIONS);
         others.set(share);
         assertThat(register(old, who, version(2), large).code()).as("a renewal").isZero();
         others.set(0);
@@ -326,7 +327,7 @@ class ForeignBrokersTest {
             assertThat(old.ask(RequestCode.PUT_KV_CONFIG, entry).code()).isZero();
         }
         var memory = cluster.node(0).machine.environment().memory();
-        var others = memory.open(MemoryShare.REQUESTS);
+        var others = memory.open(MemoryHolder.HTTP_RESPONSES);
         others.set(memory.limitBytes(MemoryShare.REQUESTS) - (1 << 20));
         var who = who(OLD, ADDRESS, 0);
 

@@ -10,6 +10,7 @@ import static io.trijet.broker.AgingCluster.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.cluster.config.Limit;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
@@ -92,7 +93,7 @@ final class GroupStartsTest {
                 .isTrue();
         aging.cluster.node(1).machine.pause();
         var memory = aging.cluster.node(0).machine.environment().memory();
-        var producers = memory.open(MemoryShare.REQUESTS);
+        var producers = memory.open(MemoryHolder.HTTP_RESPONSES);
         producers.set(memory.limitBytes(MemoryShare.REQUESTS));
         var large =
                 popFields().add("bname", A).add("unknown", "x".repeat(60_000)).build();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.ConsoleRequest;
 import io.trijet.protocol.Fields;
@@ -29,7 +30,7 @@ final class QueryMemoryTest {
     private final ConsumerWorld.Node node = world.leader();
     private final ClientLine tool = world.connect();
     private final MemoryBudget budget = node.machine.environment().memory();
-    private final MemoryAccount others = budget.open(MemoryShare.REQUESTS);
+    private final MemoryAccount others = budget.open(MemoryHolder.HTTP_RESPONSES);
 
     @AfterEach
     void nothing_stays_reserved() {

@@ -5,6 +5,7 @@ import static io.trijet.environment.MemoryBudget.DEFAULT_HEAP_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.cluster.BrokerMetric;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
@@ -142,7 +143,7 @@ final class RequestLimitsTest {
                 .machine
                 .environment()
                 .memory()
-                .open(MemoryShare.REQUESTS)
+                .open(MemoryHolder.HTTP_RESPONSES)
                 .set(DEFAULT_HEAP_BYTES);
         var entry = new BatchAck.Entry("workers", FloodingClient.TOPIC, 0, 0, 1, BitSet.valueOf(new long[] {1}));
         var batch = new BatchAck(TestCluster.SHARD, Collections.nCopies(1024, entry)).encode();

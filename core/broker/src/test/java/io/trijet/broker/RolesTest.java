@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.cluster.config.AccessMode;
 import io.trijet.cluster.config.AccessSettings;
 import io.trijet.cluster.config.UserSecrets;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
@@ -136,7 +137,7 @@ final class RolesTest {
         assertThat(admin.ask(RequestCode.AUTH_GET_ACL, ann).code()).isZero();
 
         var budget = cluster.node(0).machine.environment().memory();
-        budget.open(MemoryShare.REQUESTS).set(budget.limitBytes(MemoryShare.REQUESTS));
+        budget.open(MemoryHolder.HTTP_RESPONSES).set(budget.limitBytes(MemoryShare.REQUESTS));
 
         assertThat(admin.ask(RequestCode.AUTH_GET_ACL, ann).code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
         assertThat(admin.ask(RequestCode.AUTH_LIST_ACL, Fields.NONE).code()).isEqualTo(ResponseCode.SYSTEM_BUSY);

@@ -8,6 +8,7 @@ import io.trijet.cluster.config.NameServerSettings;
 import io.trijet.cluster.config.PublicAddress;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
@@ -164,7 +165,7 @@ final class StalledConsumersTest {
     }
 
     private MemoryAccount leaveFree(long bytes) {
-        var others = memory().open(MemoryShare.CLIENTS);
+        var others = memory().open(MemoryHolder.SESSIONS);
         others.reserve(freeBytes() - bytes);
         return others;
     }

@@ -2,6 +2,8 @@
 package io.trijet.environment;
 
 import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /// A node's account of the memory that clients and operators can make it hold, derived from its maximum heap.
@@ -11,6 +13,9 @@ import java.util.concurrent.atomic.AtomicLongArray;
 ///
 /// Half of what `STATE` leaves unused is lent to connections, and then to polls. Only these can return memory when the
 /// state grows: a poll ends within seconds, and a connection can be closed.
+///
+/// The minimums of all holders add up to at most the other 30 %. If a node has too many shards for that, the minimums
+/// that each shard has are reduced in proportion.
 public final class MemoryBudget {
     /// The smallest heap size with which the launcher and the Helm chart start a node.
     public static final long DEFAULT_HEAP_BYTES = 256L << 20;
@@ -21,13 +26,18 @@ public final class MemoryBudget {
             .filter(share -> share.kind == MemoryShare.Kind.POOLED)
             .toArray(MemoryShare[]::new);
 
+    /// The key of the only account of a holder that has a minimum. `shard` is 0 unless the minimum is per shard.
+    private record Owner(MemoryHolder holder, int shard) {}
+
     private final long heapBytes;
     private final AtomicLongArray used = new AtomicLongArray(MemoryShare.values().length);
     private final AtomicLongArray rejections = new AtomicLongArray(MemoryShare.values().length);
-    private final MemoryAccount connections = open(MemoryShare.CLIENTS);
+    private final Map<Owner, MemoryAccount> withMinimum = new ConcurrentHashMap<>();
+    private final MemoryAccount connections;
 
     public MemoryBudget(long heapBytes) {
         this.heapBytes = heapBytes;
+        connections = open(MemoryHolder.CONNECTIONS);
     }
 
     /// Creates a budget for the default heap size.
@@ -39,9 +49,34 @@ public final class MemoryBudget {
         return heapBytes;
     }
 
-    /// Creates an account that tracks one component's memory use, charged to the given budget category.
-    public MemoryAccount open(MemoryShare share) {
-        return new MemoryAccount(this, share);
+    /// Returns an account of a holder whose minimum is not per shard. A holder with a minimum has a single account,
+    /// so that opening it again does not multiply the minimum. Any other holder gets a new account.
+    public MemoryAccount open(MemoryHolder holder) {
+        assert !holder.minimum.isPerShard() : holder + " has an account on each shard";
+        return open(holder, 0, 1);
+    }
+
+    /// Like `open(holder)`, for a component of the shard with this number. It accepts every holder.
+    public MemoryAccount open(MemoryHolder holder, int shard, int shardCount) {
+        if (!holder.hasMinimum()) return new MemoryAccount(this, holder, 0);
+        return withMinimum.computeIfAbsent(
+                new Owner(holder, holder.minimum.isPerShard() ? shard : 0),
+                _ -> new MemoryAccount(this, holder, minimumBytes(holder.minimum, shardCount)));
+    }
+
+    /// Returns the minimum of one account. A heap below the default counts as the default, because nodes are not
+    /// started with less.
+    private long minimumBytes(MemoryMinimum minimum, int shardCount) {
+        long declared = minimum.totalBytes(heapBytes, shardCount) / minimum.accountCount(shardCount);
+        if (!minimum.growsWithShards()) return declared;
+        long allowed = Math.max(heapBytes, DEFAULT_HEAP_BYTES) / 100 * (100 - HEAP_PERCENT);
+        long ofShards = 0;
+        for (var holder : MemoryHolder.values()) {
+            long total = holder.minimum.totalBytes(heapBytes, shardCount);
+            if (holder.minimum.growsWithShards()) ofShards += total;
+            else allowed -= total;
+        }
+        return ofShards <= allowed ? declared : declared * allowed / ofShards;
     }
 
     /// Returns the account that tracks the memory of client connections. When `overdueBytes` is positive, the

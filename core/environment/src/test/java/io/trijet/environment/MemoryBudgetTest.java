@@ -18,7 +18,7 @@ final class MemoryBudgetTest {
         shares.removeIf(share -> share.kind == MemoryShare.Kind.OFF_HEAP);
         for (int first = 0; first < shares.size(); first++) {
             Collections.rotate(shares, 1);
-            var accounts = shares.stream().map(budget::open).toList();
+            var accounts = shares.stream().map(this::openIn).toList();
             for (var account : accounts) while (account.hasRoom(10)) account.reserve(10);
             // Polls end, and so return their loan.
             accounts.get(shares.indexOf(MemoryShare.POLLS)).set(budget.limitBytes(MemoryShare.POLLS));
@@ -29,9 +29,16 @@ final class MemoryBudgetTest {
         }
     }
 
+    private MemoryAccount openIn(MemoryShare share) {
+        return budget.open(Stream.of(MemoryHolder.values())
+                .filter(holder -> holder.share == share && !holder.hasMinimum())
+                .findFirst()
+                .orElseThrow());
+    }
+
     @Test
     void half_of_the_unused_state_is_lent_to_connections_and_then_to_polls() {
-        budget.open(MemoryShare.STATE).set(1_200);
+        budget.open(MemoryHolder.REPLICATED_STATE).set(1_200);
         assertThat(pooledLimits()).containsExactly(1_800L, 2_800L, 2_000L);
 
         budget.connections().set(600);
@@ -50,17 +57,17 @@ final class MemoryBudgetTest {
         budget.connections().set(1_900);
         assertThat(budget.overdueBytes()).isZero();
 
-        budget.open(MemoryShare.STATE).set(7_000);
+        budget.open(MemoryHolder.REPLICATED_STATE).set(7_000);
 
         assertThat(budget.overdueBytes()).isEqualTo(100);
     }
 
     @Test
     void accounts_of_one_share_add_up() {
-        var one = budget.open(MemoryShare.POLLS);
+        var one = budget.open(MemoryHolder.RECEIVES);
         one.reserve(30);
         one.release(10);
-        budget.open(MemoryShare.POLLS).set(5);
+        budget.open(MemoryHolder.RECEIVES).set(5);
 
         assertThat(one.heldBytes()).isEqualTo(20);
         assertThat(budget.usedBytes(MemoryShare.POLLS)).isEqualTo(25);
@@ -68,7 +75,7 @@ final class MemoryBudgetTest {
 
     @Test
     void a_rejection_is_counted_and_names_its_share() {
-        assertThat(budget.open(MemoryShare.STATE).reject()).contains("state", "TRIJET_NODE_HEAP");
+        assertThat(budget.open(MemoryHolder.REPLICATED_STATE).reject()).contains("state", "TRIJET_NODE_HEAP");
         assertThat(budget.rejectionCount(MemoryShare.STATE)).isOne();
         assertThat(budget.rejectionCount(MemoryShare.POLLS)).isZero();
     }

@@ -6,7 +6,7 @@ import io.trijet.broker.node.NodeParts;
 import io.trijet.cluster.config.DelayLimits;
 import io.trijet.controller.group.NewGroupRule;
 import io.trijet.dispatch.access.AccessControl;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.grpc.health.HealthCheckRequest;
 import io.trijet.grpc.reflection.ServerReflectionRequest;
 import io.trijet.grpc.wire.AckMessageRequest;
@@ -122,7 +122,7 @@ public final class MessagingService implements CallService {
                 catalog,
                 () -> level.current() >= FeatureLevel.SESSIONS && NewGroupRule.mayCreate(config, catalog.get(), 1),
                 renewals::expired,
-                memory.open(MemoryShare.CLIENTS));
+                memory.open(MemoryHolder.SESSIONS));
         producing = new Producing(lane, broker, routes, types, new MessageRules(limits, delays), level);
         sends = new SendQueues(lane, node.environment());
         cancelled = new CancelledCalls(memory);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import io.trijet.grpc.wire.ClientType;
 import io.trijet.grpc.wire.Code;
@@ -44,7 +45,12 @@ final class ConsumerMemoryTest {
     }
 
     private MemoryAccount fill(MemoryShare share) {
-        var others = memory.open(share);
+        var others = memory.open(
+                switch (share) {
+                    case CLIENTS -> MemoryHolder.SESSIONS;
+                    case POLLS -> MemoryHolder.RECEIVES;
+                    default -> MemoryHolder.HTTP_RESPONSES;
+                });
         others.set(memory.limitBytes(share) - memory.usedBytes(share));
         return others;
     }

@@ -6,7 +6,9 @@ import io.trijet.environment.Address;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Environment;
 import io.trijet.environment.Lane;
+import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.Meter;
 import io.trijet.environment.NodeId;
 import io.trijet.environment.Scope;
@@ -42,6 +44,11 @@ public record ShardContext(NodeConfig config, String name, int number, Environme
 
     public MemoryBudget memory() {
         return environment.memory();
+    }
+
+    /// Returns this shard's account for the holder: see `MemoryBudget.open`.
+    public MemoryAccount account(MemoryHolder holder) {
+        return memory().open(holder, number, config.shards().size());
     }
 
     public Tuning tuning() {

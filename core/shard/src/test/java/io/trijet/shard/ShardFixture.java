@@ -9,7 +9,7 @@ import io.trijet.cluster.config.NodeConfig;
 import io.trijet.cluster.config.TransactionLimits;
 import io.trijet.cluster.retention.ClusterRetention;
 import io.trijet.environment.Address;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.NodeId;
 import io.trijet.environment.Scope;
 import io.trijet.protocol.Attributes;
@@ -224,7 +224,7 @@ public final class ShardFixture {
         appender = new Appender(context, log, replication, pending);
         machine = new StateMachine(context, appender, new StateMemory(config, context.memory()));
         cluster = new ClusterRetention(config, node.clock(), new SharedCatalog());
-        var tally = new TimerTally(context.memory().open(MemoryShare.STATISTICS), () -> 0);
+        var tally = new TimerTally(context.memory().open(MemoryHolder.METRIC_SAMPLES), () -> 0);
         tally.complete();
         var delayed = new DelayedSpace(context, cluster, log, indexes, tally);
         housekeeping = new Housekeeping(

@@ -3,7 +3,7 @@ package io.trijet.runtime;
 
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 
 /// Accounts for the memory of the member network, across all members and lanes. Thread-safe.
 ///
@@ -23,8 +23,8 @@ final class MemberMemory {
     private final long maxCopiedBytes;
 
     MemberMemory(MemoryBudget budget) {
-        buffers = budget.open(MemoryShare.MEMBERS);
-        copies = budget.open(MemoryShare.REQUESTS);
+        buffers = budget.open(MemoryHolder.MEMBER_BUFFERS);
+        copies = budget.open(MemoryHolder.MEMBER_MESSAGES);
         maxCopiedBytes = budget.heapBytes() / HEAP_PER_COPIED_BYTE;
     }
 

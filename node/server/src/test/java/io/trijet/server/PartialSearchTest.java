@@ -3,6 +3,7 @@ package io.trijet.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
@@ -90,7 +91,7 @@ class PartialSearchTest extends ConsoleNode {
     /// Leaves room for small requests only.
     private void exhaustMemory() throws ReflectiveOperationException {
         var memory = environment().memory();
-        memory.open(MemoryShare.REQUESTS).reserve(memory.limitBytes(MemoryShare.REQUESTS) - 2L * LARGE.length());
+        memory.open(MemoryHolder.HTTP_RESPONSES).reserve(memory.limitBytes(MemoryShare.REQUESTS) - 2L * LARGE.length());
     }
 
     private static void await(Callable<Boolean> condition) {

@@ -32,9 +32,6 @@ public final class ClientPushes {
     static final Tunable MAX_WAITING = new Tunable("ClientPushes.MAX_WAITING", 10_000, 1);
     /// The estimated heap size of a request that is relayed to a client, excluding the relayed bytes.
     private static final int REQUEST_BYTES = 1000;
-    /// The memory that pending requests to clients may use even if producers have exhausted the shared memory
-    /// budget.
-    private static final int ASSURED_BYTES = 1 << 20;
 
     static final Response BUSY = Response.reject(
             ResponseCode.SYSTEM_BUSY, "too many requests to clients are waiting for responses; try again");
@@ -128,7 +125,7 @@ public final class ClientPushes {
         int opaque = ++lastOpaque;
         var frame = FrameCodec.encodePush(push, opaque);
         long bytes = REQUEST_BYTES + frame.byteSize();
-        if (memory.heldBytes() >= ASSURED_BYTES && !memory.hasRoom(bytes)) return false;
+        if (!memory.admits(bytes)) return false;
         memory.reserve(bytes);
         var timer = lane.at(clock.nanos() + timeoutNanos, () -> {
             if (waiting.remove(opaque) == null) return;

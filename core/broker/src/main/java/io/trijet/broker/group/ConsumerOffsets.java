@@ -4,7 +4,7 @@ package io.trijet.broker.group;
 import io.trijet.broker.group.ProgressForwarder.OffsetKey;
 import io.trijet.dispatch.route.RequestRouter;
 import io.trijet.environment.MemoryAccount;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.ConsumerRequest.QueryConsumerOffset;
 import io.trijet.protocol.ResponseCode;
@@ -63,7 +63,7 @@ public final class ConsumerOffsets {
     public ConsumerOffsets(ShardContext context, Parts parts) {
         maxRemembered = context.tuned(MAX_REMEMBERED);
         machine = parts.machine;
-        memory = context.memory().open(MemoryShare.CLIENTS);
+        memory = context.account(MemoryHolder.CONSUMER_NOTES);
         replication = parts.replication;
         appender = parts.appender;
         waiting = parts.pending;

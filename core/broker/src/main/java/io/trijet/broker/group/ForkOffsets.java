@@ -4,7 +4,7 @@ package io.trijet.broker.group;
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
 import io.trijet.environment.MemoryAccount;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.Tunable;
 import io.trijet.shard.ShardContext;
 import io.trijet.storage.index.ConsumeQueues;
@@ -35,7 +35,7 @@ final class ForkOffsets {
 
     ForkOffsets(ShardContext context, ConsumeQueues queues) {
         this.queues = queues;
-        memory = context.memory().open(MemoryShare.CLIENTS);
+        memory = context.account(MemoryHolder.CONSUMER_NOTES);
         maxSearches = context.tuned(MAX_SEARCHES);
     }
 

@@ -7,7 +7,7 @@ import io.trijet.controller.group.SubscriptionGroups;
 import io.trijet.dispatch.client.SharedMemberships;
 import io.trijet.environment.Address;
 import io.trijet.environment.MemoryAccount;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.PendingReset;
@@ -36,8 +36,6 @@ import org.jspecify.annotations.Nullable;
 public final class OffsetResets implements Feature {
     /// The maximum number of `ResetGuard` instances that are checked for expiry each second.
     private static final Tunable MAX_SWEPT = new Tunable("OffsetResets.MAX_SWEPT", 2000, 1);
-    /// The memory that `ResetGuard` instances may use even if the shared memory budget is exhausted.
-    private static final long ASSURED_BYTES = 1 << 20;
     /// The part of the shared memory budget that is left free for client registrations.
     private static final long HEADROOM_BYTES = 4 << 20;
 
@@ -84,7 +82,7 @@ public final class OffsetResets implements Feature {
         this.queues = queues;
         this.memberships = memberships;
         this.groups = groups;
-        memory = context.memory().open(MemoryShare.CLIENTS);
+        memory = context.account(MemoryHolder.RESET_GUARDS);
     }
 
     /// Registers a listener that receives the group and the queue of each reset that this node logs.
@@ -220,7 +218,7 @@ public final class OffsetResets implements Feature {
     }
 
     private boolean hasRoom() {
-        return memory.heldBytes() < ASSURED_BYTES || memory.hasRoom(HEADROOM_BYTES);
+        return memory.admits(0, HEADROOM_BYTES);
     }
 
     private void confirm(String group, QueueKey queue, ResetGuard guard) {

@@ -2,7 +2,7 @@
 package io.trijet.broker.group;
 
 import io.trijet.environment.MemoryAccount;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.request.Exchange;
@@ -11,31 +11,20 @@ import io.trijet.shard.request.RequestMemory;
 /// Counts the queries for consumer progress in the share `REQUESTS`. One can take tens of megabytes, which it keeps
 /// while it yields the lane or waits for offsets to be committed. Owned by the shard's lane.
 final class ProgressMemory {
-    /// The divisor of the heap size that gives the memory guaranteed to consumer progress queries, across all
-    /// shards. They must work even when request memory is exhausted, because an offset reset starts with one.
-    private static final int ASSURED_DIVISOR = 16;
     /// The divisor of a query's size that gives the request memory it must leave free for sends and smaller
     /// queries.
     private static final int SPARE_DIVISOR = 4;
 
-    private final ShardContext context;
     private final MemoryAccount account;
 
     ProgressMemory(ShardContext context) {
-        this.context = context;
-        account = context.memory().open(MemoryShare.REQUESTS);
+        account = context.account(MemoryHolder.PROGRESS_QUERIES);
     }
 
     Reservation open(Exchange exchange) {
         var reservation = new Reservation(exchange);
         exchange.whenEnded(() -> account.release(reservation.heldBytes));
         return reservation;
-    }
-
-    private long assuredBytes() {
-        return context.memory().heapBytes()
-                / ASSURED_DIVISOR
-                / context.config().shards().size();
     }
 
     /// The memory reserved for one query, which is released when the request completes.
@@ -51,8 +40,7 @@ final class ProgressMemory {
 
         /// Reserves more memory. If there is no room, rejects the query as busy and returns false.
         boolean growOrReject(long bytes) {
-            if (account.heldBytes() + bytes > assuredBytes()
-                    && !account.hasRoom(bytes + (heldBytes + bytes) / SPARE_DIVISOR)) {
+            if (!account.admits(bytes, (heldBytes + bytes) / SPARE_DIVISOR)) {
                 exchange.reject(ResponseCode.SYSTEM_BUSY, account.reject());
                 return false;
             }

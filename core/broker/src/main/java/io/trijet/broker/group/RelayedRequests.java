@@ -5,7 +5,7 @@ import io.trijet.dispatch.client.Client;
 import io.trijet.dispatch.client.ClientLocation;
 import io.trijet.dispatch.route.RequestRouter;
 import io.trijet.environment.MemoryAccount;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Limits;
@@ -39,10 +39,6 @@ import java.util.function.Consumer;
 ///
 /// Owned by the first shard's lane. A reply is sent to its client and not stored.
 public final class RelayedRequests implements Feature {
-    /// The memory that the headers of waiting replies may use even if producers have exhausted the shared memory
-    /// budget.
-    private static final int ASSURED_HEADER_BYTES = 4 << 20;
-
     private final ShardContext context;
     private final RequestRouter router;
     private final ClientRelay relay;
@@ -57,7 +53,7 @@ public final class RelayedRequests implements Feature {
         this.relay = relay;
         storeHost = WireHost.of(context.storeHost());
         memory = new ProgressMemory(context);
-        replyHeaders = context.memory().open(MemoryShare.REQUESTS);
+        replyHeaders = context.account(MemoryHolder.REPLY_HEADERS);
         responses = new BoundedResponses(context);
     }
 
@@ -206,7 +202,7 @@ public final class RelayedRequests implements Feature {
     /// only what it sends. The connection's window stays open, because the confirmation may arrive on it.
     private boolean holdHeader(Exchange exchange) {
         long bytes = RequestMemory.headBytes(exchange.request());
-        if (replyHeaders.heldBytes() >= ASSURED_HEADER_BYTES && !replyHeaders.hasRoom(bytes)) {
+        if (!replyHeaders.admits(bytes)) {
             exchange.reject(ResponseCode.SYSTEM_BUSY, replyHeaders.reject());
             return false;
         }

@@ -5,7 +5,7 @@ import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.Address;
 import io.trijet.environment.ColdReadException;
 import io.trijet.environment.MemoryAccount;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.Meter;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.PullSysFlag;
@@ -38,9 +38,6 @@ public final class StaleOffsets implements Feature {
 
     private static final Logger LOG = LoggerFactory.getLogger(StaleOffsets.class);
     private static final long WARNING_INTERVAL_NANOS = Duration.ofMinutes(10).toNanos();
-
-    /// The number of readers that are tracked regardless of the memory budget.
-    private static final int ASSURED_READERS = 10_000;
 
     private static final long READER_BYTES = 128;
 
@@ -86,7 +83,7 @@ public final class StaleOffsets implements Feature {
         lastOffsets = new LastOffsets(context.clock());
         forkOffsets = new ForkOffsets(context, queues);
         meter = context.meter();
-        memory = context.memory().open(MemoryShare.CLIENTS);
+        memory = context.account(MemoryHolder.TRACKED_READERS);
     }
 
     /// Discards all tracked consumers, because any leadership change may start a new log history with different
@@ -246,7 +243,7 @@ public final class StaleOffsets implements Feature {
     }
 
     private int maxReaders() {
-        return memory.hasRoom(HEADROOM_BYTES) ? MAX_READERS : ASSURED_READERS;
+        return memory.hasRoom(HEADROOM_BYTES) ? MAX_READERS : (int) (memory.minimumBytes() / READER_BYTES);
     }
 
     private void countMemory() {

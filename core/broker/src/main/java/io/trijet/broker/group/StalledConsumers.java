@@ -7,7 +7,7 @@ import io.trijet.dispatch.route.NewConnections;
 import io.trijet.dispatch.route.NewConnections.NewConnection;
 import io.trijet.environment.Connection;
 import io.trijet.environment.MemoryAccount;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.protocol.PullSysFlag;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.body.MessageQueue;
@@ -53,7 +53,7 @@ public final class StalledConsumers implements NewConnections.Observer {
         this.registry = registry;
         this.memberships = memberships;
         this.pushes = pushes;
-        memory = context.memory().open(MemoryShare.CLIENTS);
+        memory = context.account(MemoryHolder.CONSUMER_NOTES);
     }
 
     @Override

@@ -44,7 +44,7 @@ import io.trijet.dispatch.client.ClientRegistry;
 import io.trijet.dispatch.client.ClusterClients;
 import io.trijet.dispatch.client.RegistrationMemory;
 import io.trijet.dispatch.client.RemoteClients;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.shard.account.DropRecorder;
 import io.trijet.shard.feature.Feature;
 import io.trijet.shard.request.BoundedResponses;
@@ -156,7 +156,7 @@ final class ConsumerFeatures {
                 context.lane(),
                 registry,
                 new PushPermissions(node.cluster().access()),
-                context.memory().open(MemoryShare.REQUESTS),
+                context.account(MemoryHolder.CLIENT_PUSHES),
                 context.tuning());
         var relay = new ClientRelay(
                 context,

@@ -14,7 +14,7 @@ import io.trijet.environment.CachedReads;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
 import io.trijet.environment.MemoryAccount;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.NodeId;
 import io.trijet.environment.QueryCaller;
 import io.trijet.environment.ReadPriority;
@@ -58,8 +58,6 @@ public final class ReplicaHandle implements ShardEndpoint {
     private static final Tunable KEPT_BYTES = new Tunable("ReplicaHandle.KEPT_BYTES", 1 << 20, 4096);
 
     private static final Tunable READ_AHEAD_BYTES = new Tunable("ReplicaHandle.READ_AHEAD_BYTES", 4 << 20, 0);
-    /// The size up to which found messages are passed on even if the memory budget is exhausted.
-    private static final int ASSURED_FOUND_BYTES = 1 << 20;
 
     private final ShardParts parts;
     private final ShardServices services;
@@ -79,7 +77,7 @@ public final class ReplicaHandle implements ShardEndpoint {
         log = services.storage().log();
         replication = services.replication();
         replica = new ShardReplica(parts);
-        foundMessages = services.context().memory().open(MemoryShare.REQUESTS);
+        foundMessages = services.context().account(MemoryHolder.FOUND_MESSAGES);
         checksums = new ChecksumRuns(
                 log, replication::safeEnd, lane, services.context().tuning());
     }
@@ -160,7 +158,7 @@ public final class ReplicaHandle implements ShardEndpoint {
     }
 
     private Found findWithinBudget(Request.OfMessage request, ArrivedRequest by) {
-        if (foundMessages.heldBytes() >= ASSURED_FOUND_BYTES && !foundMessages.hasRoom(0))
+        if (!foundMessages.admits(0))
             return new Found.Rejected(Response.reject(ResponseCode.SYSTEM_BUSY, foundMessages.reject()));
         return services.storage().finder().find(request, by);
     }

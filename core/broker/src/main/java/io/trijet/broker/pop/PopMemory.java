@@ -4,7 +4,7 @@ package io.trijet.broker.pop;
 import io.trijet.cluster.config.Limit;
 import io.trijet.environment.Lane;
 import io.trijet.environment.MemoryAccount;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.Tunable;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
@@ -23,8 +23,6 @@ final class PopMemory {
     /// The maximum total size of the popped messages that one shard buffers until their delivery is committed. It
     /// is large enough for an efficient group commit.
     static final Tunable MAX_BYTES = new Tunable("PopMemory.MAX_BYTES", 8 << 20, 1);
-    /// The number of bytes that a shard may buffer for pops even when the node's memory budget is used up.
-    static final long ASSURED_BYTES = 1 << 20;
     /// The maximum number of bytes by which all shards together may exceed the shared memory budget.
     static final long OVERDRAFT_BYTES = 16 << 20;
 
@@ -43,14 +41,13 @@ final class PopMemory {
         this.server = server;
         lane = context.lane();
         maxDeferred = context.config().limits().count(Limit.MAX_WAITING_PULLS);
-        copies = context.memory().open(MemoryShare.REQUESTS);
-        uncommitted = context.memory().open(MemoryShare.REQUESTS);
-        polls = context.memory().open(MemoryShare.POLLS);
+        copies = context.account(MemoryHolder.POPPED_MESSAGES);
+        uncommitted = context.account(MemoryHolder.UNCOMMITTED_POPS);
+        polls = context.account(MemoryHolder.WAITING_POLLS);
     }
 
     boolean isFull() {
-        long heldBytes = copies.heldBytes();
-        return heldBytes >= maxBytes || !copies.hasRoom(heldBytes < ASSURED_BYTES ? -OVERDRAFT_BYTES : 0);
+        return copies.heldBytes() >= maxBytes || !copies.admits(0) || !copies.hasRoom(-OVERDRAFT_BYTES);
     }
 
     /// Queues a pop until memory is available. Returns the reason for rejecting it instead if too many pops are
@@ -68,8 +65,7 @@ final class PopMemory {
     /// Returns the reason why the pop cannot wait for its group's start offsets, or empty if there is room. Such a
     /// pop holds no messages, so `isFull` does not limit it.
     Optional<String> startRejection(PendingPop pop) {
-        boolean fits = uncommitted.heldBytes() < ASSURED_BYTES || uncommitted.hasRoom(pop.roughBytes());
-        return fits ? Optional.empty() : Optional.of(uncommitted.reject());
+        return uncommitted.admits(pop.roughBytes()) ? Optional.empty() : Optional.of(uncommitted.reject());
     }
 
     /// Reserves memory for the pop request itself until the returned listener is called.

@@ -6,7 +6,7 @@ import io.trijet.broker.pull.WaitingPulls;
 import io.trijet.broker.pull.WaitingPulls.Waiting;
 import io.trijet.environment.Connection;
 import io.trijet.environment.MemoryAccount;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.name.Names;
 import io.trijet.shard.ShardContext;
@@ -106,7 +106,7 @@ final class WaitingPops {
         waiting = new WaitingPulls<>(bounds, context.memory());
         searching = new WaitingPulls<>(bounds, context.memory());
         loading = new WaitingPulls<>(bounds, context.memory());
-        memory = context.memory().open(MemoryShare.POLLS);
+        memory = context.account(MemoryHolder.WAITING_POLLS);
         deadlines = new DueAlarm(context, this::expire);
     }
 

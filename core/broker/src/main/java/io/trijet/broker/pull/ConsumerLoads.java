@@ -3,7 +3,7 @@ package io.trijet.broker.pull;
 
 import io.trijet.environment.Lane;
 import io.trijet.environment.MemoryAccount;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.Tunable;
 import io.trijet.shard.ShardContext;
 import io.trijet.storage.Log;
@@ -22,8 +22,6 @@ public final class ConsumerLoads {
     public static final long PATIENCE_NANOS = Duration.ofSeconds(1).toNanos();
     /// The number of reads in flight at which further batches wait.
     static final Tunable MAX_READS = new Tunable("ConsumerLoads.MAX_READS", 128, 1);
-    /// The memory that loads may use even if long polls have exhausted the budget.
-    private static final long ASSURED_BYTES = 256 << 10;
     /// The estimated heap size of one cold read.
     private static final int READ_BYTES = 160;
 
@@ -41,7 +39,7 @@ public final class ConsumerLoads {
     public ConsumerLoads(ShardContext context, Log log) {
         this.log = log;
         lane = context.lane();
-        memory = context.memory().open(MemoryShare.POLLS);
+        memory = context.account(MemoryHolder.CONSUMER_LOADS);
         maxReads = context.tuned(MAX_READS);
     }
 
@@ -49,7 +47,7 @@ public final class ConsumerLoads {
     /// that the caller retains until then. If memory is short, returns the reason and loads nothing.
     public Optional<String> submit(String group, ColdBatch batch, int heldBytes, Runnable whenLoaded) {
         long bytes = heldBytes + (long) READ_BYTES * batch.reads().size();
-        if (memory.heldBytes() >= ASSURED_BYTES && !memory.hasRoom(bytes)) return Optional.of(memory.reject());
+        if (!memory.admits(bytes)) return Optional.of(memory.reject());
         memory.reserve(bytes);
         queued.computeIfAbsent(group, _ -> new ArrayDeque<>()).add(new Load(batch, bytes, whenLoaded));
         startQueued();

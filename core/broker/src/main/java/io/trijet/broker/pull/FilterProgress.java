@@ -5,7 +5,7 @@ import io.trijet.broker.filter.SqlFilter;
 import io.trijet.broker.group.UnowedLog;
 import io.trijet.environment.ColdReadException;
 import io.trijet.environment.MemoryAccount;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.PullSysFlag;
 import io.trijet.protocol.body.Subscription;
@@ -77,7 +77,7 @@ final class FilterProgress {
         this.log = log;
         this.drops = drops;
         filtered = new FilteredMessages(messages, queues, context.tuning());
-        memory = context.memory().open(MemoryShare.CLIENTS);
+        memory = context.account(MemoryHolder.CONSUMER_NOTES);
     }
 
     /// Notes that nothing matches from the pull's offset up to `scanFrom`.

@@ -18,7 +18,7 @@ import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
 import io.trijet.environment.MemoryAccount;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.Meter;
 import io.trijet.environment.Tuning;
 import io.trijet.protocol.CloseDetection;
@@ -59,9 +59,6 @@ public final class PullHandler implements Feature {
     /// The delay before a consumer is redirected to another replica. It keeps a consumer that has no route to that
     /// replica yet from retrying in a tight loop.
     private static final long REDIRECT_DELAY_NANOS = 1_000_000_000L;
-
-    /// The memory that pulls which wait to be moved may use even if producers have exhausted the budget.
-    private static final long ASSURED_MOVING_BYTES = 1 << 20;
 
     /// An estimate of what such a pull holds beyond a long poll: its callbacks and its place in the log's queue.
     private static final int QUORUM_WAIT_BYTES = 512;
@@ -150,8 +147,8 @@ public final class PullHandler implements Feature {
         validation = new PullValidation(consumers.stale, offsets, queues);
         polls = new LongPolls(context, answers, gauges, this::serveWoken);
         loading = new LoadingPulls(context, messages.log, answers);
-        searching = context.memory().open(MemoryShare.POLLS);
-        moving = context.memory().open(MemoryShare.REQUESTS);
+        searching = context.account(MemoryHolder.WAITING_POLLS);
+        moving = context.account(MemoryHolder.MOVING_PULLS);
         messages.arrivals.listen(queues);
         messages.arrivals.onFetched(this::wake);
         resets.listen((_, queue) -> wake(queue));
@@ -344,7 +341,7 @@ public final class PullHandler implements Feature {
 
     /// Reserves memory for a pull that waits to be moved. If there is none, rejects the pull and returns false.
     private boolean reserveOrReject(PendingPull pulling, int bytes) {
-        boolean hasRoom = moving.heldBytes() < ASSURED_MOVING_BYTES || moving.hasRoom(bytes);
+        boolean hasRoom = moving.admits(bytes);
         if (hasRoom) moving.reserve(bytes);
         else pulling.exchange.reject(ResponseCode.SYSTEM_BUSY, moving.reject());
         return hasRoom;

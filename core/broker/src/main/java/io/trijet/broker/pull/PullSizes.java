@@ -3,6 +3,7 @@ package io.trijet.broker.pull;
 
 import io.trijet.cluster.config.Limit;
 import io.trijet.environment.MemoryAccount;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import io.trijet.shard.ShardContext;
 
@@ -19,7 +20,7 @@ final class PullSizes {
 
     PullSizes(ShardContext context) {
         this.context = context;
-        building = context.memory().open(MemoryShare.REQUESTS);
+        building = context.account(MemoryHolder.PULL_RESPONSES);
     }
 
     /// Returns the limits of the response that is built next, and reserves its memory until `release` is called.

@@ -6,7 +6,7 @@ import io.trijet.cluster.config.Limit;
 import io.trijet.environment.Connection;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -125,7 +125,7 @@ public final class WaitingPulls<K, P> {
 
     public WaitingPulls(Limits limits, MemoryBudget budget) {
         this.limits = limits;
-        memory = budget.open(MemoryShare.POLLS);
+        memory = budget.open(MemoryHolder.WAITING_POLLS);
     }
 
     /// Adds a waiting request. If that would exceed a limit, returns the reason and adds nothing.

@@ -8,6 +8,7 @@ import io.trijet.dispatch.forward.Forwarder;
 import io.trijet.dispatch.forward.OneWayRequests;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Connection;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.Meter;
 import io.trijet.environment.NodeId;
 import io.trijet.environment.Tunable;
@@ -107,8 +108,8 @@ public final class RequestProcessor {
         this.handlers = handlers;
         clock = context.clock();
         meter = context.meter();
-        memory = new RequestMemory(context.memory());
-        oversized = new RequestMemory(context.memory());
+        memory = new RequestMemory(context.account(MemoryHolder.HANDLED_REQUESTS));
+        oversized = new RequestMemory(context.account(MemoryHolder.OVERSIZED_REQUESTS));
         lockOrder = new LockOrder(context, elsewhere.forwarder.oneWayRequests(), elsewhere.parked, memberships, again);
         pendingRequests = new PendingRequests(elsewhere.parked, context.lane(), clock);
         pendingPolls = new PendingRequests(elsewhere.parked, context.lane(), clock);

@@ -3,7 +3,7 @@ package io.trijet.broker.start;
 
 import io.trijet.environment.Address;
 import io.trijet.environment.MemoryAccount;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.StartRequest.Policy;
 import io.trijet.protocol.StartRequest.StartOptions;
@@ -40,7 +40,7 @@ public final class PolicyLookups implements Feature {
     public PolicyLookups(ShardContext context, GroupStarts starts) {
         this.context = context;
         this.starts = starts;
-        memory = context.memory().open(MemoryShare.CLIENTS);
+        memory = context.account(MemoryHolder.CONSUMER_NOTES);
     }
 
     /// Called when a client is told that its group has no offset in the queue, because `start` is not decided.

@@ -13,6 +13,7 @@ import io.trijet.broker.log.BackupPiece;
 import io.trijet.broker.log.QueuePage;
 import io.trijet.broker.log.QueuePlace;
 import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import io.trijet.environment.QueryCaller;
 import io.trijet.protocol.Fields;
@@ -285,7 +286,7 @@ final class ColdQueriesTest {
     void partial_results_may_not_exceed_the_memory_budget() {
         for (int i = 0; i < 30; i++) world.send("T", 0, "x".repeat(200_000), "KEYS\u0001large\u0002");
         world.settle();
-        budget().open(MemoryShare.REQUESTS).set(budget().limitBytes(MemoryShare.REQUESTS));
+        budget().open(MemoryHolder.HTTP_RESPONSES).set(budget().limitBytes(MemoryShare.REQUESTS));
         var cache = evict(MILLI);
         assertThat(world.ask(node, line, RequestCode.QUERY_MESSAGE, byIndex("K", "large"))
                         .code())

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.broker.ClientLine;
 import io.trijet.broker.ConsumerWorld;
 import io.trijet.broker.log.QueuePlace;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.ConsoleRequest;
 import io.trijet.protocol.Fields;
@@ -74,7 +75,7 @@ final class OperatorQueriesTest {
         for (var topic : topics) world.createTopic(topic, 1_024);
         var large = Fields.of("consumerGroup", "absent", "topicList", String.join(";", topics));
         var budget = world.leader().broker().parts().environment().memory();
-        var others = budget.open(MemoryShare.REQUESTS);
+        var others = budget.open(MemoryHolder.HTTP_RESPONSES);
         others.set(budget.limitBytes(MemoryShare.REQUESTS));
         assertThat(ask(RequestCode.GET_CONSUME_STATS, large).code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
         assertThat(ask(RequestCode.GET_BROKER_CONSUME_STATS, Fields.of("isOrder", "false"))

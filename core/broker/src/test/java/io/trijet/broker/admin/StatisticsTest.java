@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ClientLine;
 import io.trijet.broker.ConsumerWorld;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
@@ -164,7 +165,7 @@ final class StatisticsTest {
     @Test
     void a_small_table_keeps_its_figures_while_others_fill_the_memory_for_statistics() {
         var memory = world.leader().machine.environment().memory();
-        memory.open(MemoryShare.STATISTICS).set(memory.limitBytes(MemoryShare.STATISTICS));
+        memory.open(MemoryHolder.METRIC_SAMPLES).set(memory.limitBytes(MemoryShare.STATISTICS));
 
         world.send("other", 0, "hello");
         world.world.runFor(20 * ConsumerWorld.SECOND);

@@ -8,6 +8,7 @@ import io.trijet.broker.ClientLine;
 import io.trijet.broker.ConsumerWorld;
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.PullSysFlag;
@@ -160,7 +161,7 @@ final class OffsetResetsTest extends ResetWorld {
         var all = Fields.of("topic", "U", "group", group, "timestamp", "-1");
         world.ask(node, consumer, RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, all);
         reset(3);
-        var others = memory().open(MemoryShare.CLIENTS);
+        var others = memory().open(MemoryHolder.SESSIONS);
         others.set(memory().limitBytes(MemoryShare.CLIENTS));
         for (int queueId = 0; queueId < queueCount; queueId++)
             world.ask(
@@ -185,7 +186,7 @@ final class OffsetResetsTest extends ResetWorld {
         world.settle();
         reset(3);
         var leader = world.leader();
-        var others = memory().open(MemoryShare.REQUESTS);
+        var others = memory().open(MemoryHolder.HTTP_RESPONSES);
         others.set(memory().limitBytes(MemoryShare.REQUESTS));
         var pull = ConsumerWorld.pull(group, "T", 0, 10);
         for (int i = 0; i < 2000; i++) world.post(leader, world.connect(), RequestCode.PULL_MESSAGE, pull);

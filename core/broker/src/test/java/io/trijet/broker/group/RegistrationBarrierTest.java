@@ -9,6 +9,7 @@ import io.trijet.broker.ClientLine;
 import io.trijet.broker.ConsumerWorld;
 import io.trijet.cluster.config.NodeConfig;
 import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.PullSysFlag;
 import io.trijet.protocol.RequestCode;
@@ -92,7 +93,7 @@ final class RegistrationBarrierTest {
 
     @Test
     void an_ordinary_pull_waits_although_the_share_is_full() {
-        memory().open(MemoryShare.POLLS).set(memory().limitBytes(MemoryShare.POLLS));
+        memory().open(MemoryHolder.RECEIVES).set(memory().limitBytes(MemoryShare.POLLS));
 
         assertThat(waitingCount(pull(1, "*", Response.NO_BODY))).isOne();
     }

@@ -8,6 +8,7 @@ import io.trijet.broker.ConsumerWorld;
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.dispatch.client.SharedMemberships;
 import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
@@ -124,7 +125,7 @@ final class RegistrationLimitsTest {
     @Test
     void at_the_budget_clients_renew_change_and_end_their_registrations_but_add_nothing() {
         register(line, 2, 1, 1);
-        var others = memory(leader).open(MemoryShare.CLIENTS);
+        var others = memory(leader).open(MemoryHolder.SESSIONS);
         others.set(memory(leader).limitBytes(MemoryShare.CLIENTS));
         assertBusy(register(world.connect(), 1, 1, 1), "memory budget for clients");
         assertBusy(register(line, 2, 2, 1), "memory budget for clients");
@@ -142,7 +143,7 @@ final class RegistrationLimitsTest {
     @Test
     void a_client_that_cannot_add_a_subscription_keeps_and_updates_those_that_it_has() {
         register(line, 1, 1, 1);
-        var others = memory(leader).open(MemoryShare.CLIENTS);
+        var others = memory(leader).open(MemoryHolder.SESSIONS);
         others.set(memory(leader).limitBytes(MemoryShare.CLIENTS));
 
         for (int version = 2; version <= 6; version++) {
@@ -159,7 +160,7 @@ final class RegistrationLimitsTest {
     @Test
     void a_client_whose_enlarged_filter_does_not_fit_expires_and_returns_once_it_fits() {
         register(line, 1, 1, 1);
-        var others = memory(leader).open(MemoryShare.CLIENTS);
+        var others = memory(leader).open(MemoryHolder.SESSIONS);
         others.set(memory(leader).limitBytes(MemoryShare.CLIENTS));
         var enlarged = List.of(Subscription.ofTags("T0", "a||b", 2));
 
@@ -200,7 +201,7 @@ final class RegistrationLimitsTest {
     @Test
     void replies_with_large_headers_wait_within_the_budget_and_outside_the_window() {
         register(line, 1, 1, 1);
-        var producers = memory(leader).open(MemoryShare.REQUESTS);
+        var producers = memory(leader).open(MemoryHolder.HTTP_RESPONSES);
         producers.set(memory(leader).limitBytes(MemoryShare.REQUESTS));
         var large = Fields.builder()
                 .addAll(replyFields())
@@ -224,7 +225,7 @@ final class RegistrationLimitsTest {
     @Test
     void replies_that_their_requester_does_not_confirm_wait_within_the_budget() {
         register(line, 1, 1, 1);
-        var producers = memory(leader).open(MemoryShare.REQUESTS);
+        var producers = memory(leader).open(MemoryHolder.HTTP_RESPONSES);
         producers.set(memory(leader).limitBytes(MemoryShare.REQUESTS));
         var fields = replyFields();
         var body = ConsumerWorld.bytes("x".repeat(1 << 20));

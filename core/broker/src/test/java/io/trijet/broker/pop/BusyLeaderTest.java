@@ -10,6 +10,7 @@ import io.trijet.broker.ConsumerWorld;
 import io.trijet.broker.timer.SmallLog;
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.cluster.config.Limit;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
@@ -55,7 +56,7 @@ final class BusyLeaderTest {
         var follower = followers(world).getFirst();
         var memory = world.leader().broker().parts().environment().memory();
         long limit = memory.limitBytes(MemoryShare.REQUESTS);
-        var others = memory.open(MemoryShare.REQUESTS);
+        var others = memory.open(MemoryHolder.HTTP_RESPONSES);
         others.set(limit - (1 << 20));
 
         stallWith(world, line -> world.post(follower, line, code, request));
@@ -153,7 +154,7 @@ final class BusyLeaderTest {
                 .isZero();
         var memory = leader.broker().parts().environment().memory();
         long limit = memory.limitBytes(MemoryShare.REQUESTS);
-        var others = memory.open(MemoryShare.REQUESTS);
+        var others = memory.open(MemoryHolder.HTTP_RESPONSES);
         others.set(limit - (2 << 20));
         var pull = ConsumerWorld.pull("g", "T", 0, 1, 4, 0, "*", 0);
         assertThat(world.ask(leader, world.connect(), RequestCode.PULL_MESSAGE, pull)

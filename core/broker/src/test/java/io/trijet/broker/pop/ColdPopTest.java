@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ConsumerWorld;
 import io.trijet.broker.timer.SmallLog;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
@@ -176,7 +177,7 @@ final class ColdPopTest {
         for (int i = 0; i < 40; i++) client.post(request().add("consumerGroup", "g" + i));
         world.settle();
         var budget = world.leader().machine.environment().memory();
-        budget.open(MemoryShare.POLLS).reserve(budget.limitBytes(MemoryShare.POLLS));
+        budget.open(MemoryHolder.RECEIVES).reserve(budget.limitBytes(MemoryShare.POLLS));
         long used = budget.usedBytes(MemoryShare.POLLS);
         assertThat(client.pop(request()).code()).isEqualTo(ResponseCode.POLLING_FULL);
         assertThat(budget.usedBytes(MemoryShare.POLLS)).isEqualTo(used);
@@ -189,7 +190,7 @@ final class ColdPopTest {
         client.post(request());
         world.settle();
         var budget = world.leader().machine.environment().memory();
-        budget.open(MemoryShare.POLLS).reserve(budget.limitBytes(MemoryShare.POLLS));
+        budget.open(MemoryHolder.RECEIVES).reserve(budget.limitBytes(MemoryShare.POLLS));
         assertThat(client.pop(request()).code()).isEqualTo(ResponseCode.POLLING_FULL);
     }
 

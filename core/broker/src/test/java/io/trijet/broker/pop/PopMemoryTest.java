@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.broker.ConsumerWorld;
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class PopMemoryTest {
+    private static final int MINIMUM_BYTES = 1 << 20;
     private static final int BODY_BYTES = 256 << 10;
     /// So many fill the memory.
     private static final int AT_ONCE = PopMemory.MAX_BYTES.standard() / BODY_BYTES;
@@ -56,7 +58,7 @@ final class PopMemoryTest {
         world.heartbeat(world.leader(), consumer.line(), "c1", "g", "T", "*");
         assertThat(consumer.popBodies("T")).hasSize(1);
 
-        var producers = memory.open(MemoryShare.REQUESTS);
+        var producers = memory.open(MemoryHolder.HTTP_RESPONSES);
         if (isShareFull) producers.set(memory.limitBytes(MemoryShare.REQUESTS));
         var pops = IntStream.range(0, count)
                 .mapToObj(_ -> consumer.post(consumer.request("T")))
@@ -73,7 +75,7 @@ final class PopMemoryTest {
                 },
                 5 * ConsumerWorld.SECOND);
 
-        assertThat(maxHeld[0]).isEqualTo(isShareFull ? PopMemory.ASSURED_BYTES / BODY_BYTES : AT_ONCE);
+        assertThat(maxHeld[0]).isEqualTo(isShareFull ? MINIMUM_BYTES / BODY_BYTES : AT_ONCE);
         assertThat(memory.usedBytes(MemoryShare.REQUESTS)).isEqualTo(producers.heldBytes());
         assertThat(memory.usedBytes(MemoryShare.POLLS)).isZero();
         for (int pop : pops)
@@ -105,7 +107,7 @@ final class PopMemoryTest {
         world.createTopic("T", 1);
         var consumer = new PoppingClient(world, "g");
         consumer.configure("\"consumeEnable\":true");
-        var producers = memory.open(MemoryShare.REQUESTS);
+        var producers = memory.open(MemoryHolder.HTTP_RESPONSES);
         producers.set(memory.limitBytes(MemoryShare.REQUESTS));
         var large = consumer.request("T").add("unknown", "x".repeat(60_000)).build();
 
@@ -120,7 +122,7 @@ final class PopMemoryTest {
         assertThat(codes).containsOnly(ResponseCode.SUCCESS, ResponseCode.SYSTEM_BUSY);
         assertThat(codes)
                 .filteredOn(code -> code == ResponseCode.SUCCESS)
-                .hasSizeLessThanOrEqualTo(1 + (int) PopMemory.ASSURED_BYTES / 60_000);
+                .hasSizeLessThanOrEqualTo(1 + MINIMUM_BYTES / 60_000);
         assertThat(memory.usedBytes(MemoryShare.REQUESTS)).isEqualTo(producers.heldBytes());
     }
 
@@ -128,7 +130,7 @@ final class PopMemoryTest {
     void a_pop_is_rejected_without_taking_a_message_while_even_the_overdraft_is_spent() {
         world.send("T", 0, "m");
         var consumer = new PoppingClient(world, "g");
-        var others = memory.open(MemoryShare.REQUESTS);
+        var others = memory.open(MemoryHolder.HTTP_RESPONSES);
         others.set(memory.limitBytes(MemoryShare.REQUESTS) + PopMemory.OVERDRAFT_BYTES + 1);
 
         assertThat(consumer.pop(consumer.request("T")).code()).isEqualTo(ResponseCode.POLLING_FULL);

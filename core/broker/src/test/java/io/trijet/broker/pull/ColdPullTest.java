@@ -12,6 +12,7 @@ import io.trijet.broker.ClientLine;
 import io.trijet.broker.ConsumerWorld;
 import io.trijet.broker.timer.SmallLog;
 import io.trijet.cluster.BrokerMetric;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
@@ -160,7 +161,7 @@ final class ColdPullTest {
         evict(MILLI);
         var budget = node.machine.environment().memory();
         long limit = budget.limitBytes(MemoryShare.POLLS);
-        budget.open(MemoryShare.POLLS).reserve(limit);
+        budget.open(MemoryHolder.RECEIVES).reserve(limit);
         var pulls = IntStream.range(0, 100).mapToObj(_ -> post(shortPoll(0))).toList();
         world.settle();
         assertThat(pulls)

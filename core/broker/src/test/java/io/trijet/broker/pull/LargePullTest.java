@@ -12,6 +12,7 @@ import io.trijet.broker.ClientLine;
 import io.trijet.broker.ConsumerWorld;
 import io.trijet.cluster.config.Limit;
 import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
@@ -100,7 +101,8 @@ final class LargePullTest {
         send(10, 100_000);
         assertThat(messages(ask(from(0)))).hasSize(10);
 
-        memory.open(share).set(memory.limitBytes(share) - (1 << 20));
+        memory.open(share == MemoryShare.REQUESTS ? MemoryHolder.HTTP_RESPONSES : MemoryHolder.CLIENT_BUFFERS)
+                .set(memory.limitBytes(share) - (1 << 20));
 
         assertThat(messages(ask(from(0)))).hasSize(2);
     }

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.broker.ClientLine;
 import io.trijet.broker.ConsumerWorld;
 import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
@@ -152,7 +153,7 @@ final class PullLimitsTest {
         var broadcasting = world.connect();
         world.heartbeat(leader, broadcasting, "c2", "b", MessageModel.BROADCASTING, Subscription.ofTags("T", "*", 1));
         rewind("b");
-        var producers = memory.open(MemoryShare.REQUESTS);
+        var producers = memory.open(MemoryHolder.HTTP_RESPONSES);
         producers.set(memory.limitBytes(MemoryShare.REQUESTS));
         var tags = IntStream.range(0, 5_000).mapToObj(Integer::toString).collect(Collectors.joining("||"));
         var misplaced = pull("g", "T", 0, isReset ? 1 : 9, 4, 0, tags, 1);
@@ -176,7 +177,7 @@ final class PullLimitsTest {
 
     @Test
     void at_the_budget_a_pull_cannot_wait_but_gets_the_messages_that_are_there() {
-        memory.open(MemoryShare.POLLS).set(memory.limitBytes(MemoryShare.POLLS));
+        memory.open(MemoryHolder.RECEIVES).set(memory.limitBytes(MemoryShare.POLLS));
         world.send("T", 0, "hello");
         assertThat(bodies(world.ask(leader, consumer, RequestCode.PULL_MESSAGE, pull("g", "T", 0, 0))))
                 .containsExactly("hello");

@@ -12,7 +12,7 @@ import io.trijet.broker.ClientLine;
 import io.trijet.broker.ConsumerWorld;
 import io.trijet.cluster.config.NodeConfig;
 import io.trijet.cluster.config.TransactionLimits;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.body.Heartbeat;
@@ -113,7 +113,7 @@ final class CheckRotationTest {
         for (int i = 0; i < 20; i++) world.send("orders", 0, "n".repeat(20_000), half("k" + i));
         for (int node = 0; node < 3; node++) {
             var memory = world.node(node).machine().environment().memory();
-            memory.open(MemoryShare.REQUESTS).set(memory.heapBytes());
+            memory.open(MemoryHolder.HTTP_RESPONSES).set(memory.heapBytes());
         }
 
         world.world.runFor(20 * SECOND);

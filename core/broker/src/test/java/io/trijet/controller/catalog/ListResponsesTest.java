@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ConsumerWorld;
 import io.trijet.cluster.config.Limit;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
@@ -115,7 +116,7 @@ final class ListResponsesTest {
     void a_list_that_has_no_memory_to_wait_in_is_rejected_as_busy() {
         create(RequestCode.UPDATE_AND_CREATE_TOPIC_LIST, "topicConfigList", "topicName");
         var budget = world.leader().machine.environment().memory();
-        var others = budget.open(MemoryShare.REQUESTS);
+        var others = budget.open(MemoryHolder.HTTP_RESPONSES);
         others.set(budget.limitBytes(MemoryShare.REQUESTS));
         var line = world.connect();
 
@@ -203,7 +204,7 @@ final class ListResponsesTest {
         wide.createTopic("orders", COUNT);
         var leader = wide.leader();
         var budget = leader.machine.environment().memory();
-        var others = budget.open(MemoryShare.REQUESTS);
+        var others = budget.open(MemoryHolder.HTTP_RESPONSES);
         others.set(budget.limitBytes(MemoryShare.REQUESTS));
         var line = wide.connect();
         var fields = Fields.of("group", "billing", "topic", "orders");

@@ -2,7 +2,7 @@
 package io.trijet.controller.catalog;
 
 import io.trijet.environment.MemoryAccount;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Response;
@@ -49,8 +49,8 @@ public final class ListResponses {
 
     public ListResponses(ShardContext context) {
         this.context = context;
-        share = context.memory().open(MemoryShare.REQUESTS);
-        memory = new RequestMemory(context.memory());
+        share = context.account(MemoryHolder.LISTS);
+        memory = new RequestMemory(context.account(MemoryHolder.LISTS));
         responses = new BoundedResponses(context);
     }
 

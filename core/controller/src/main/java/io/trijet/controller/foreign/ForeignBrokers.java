@@ -8,7 +8,7 @@ import io.trijet.environment.Clock;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Environment;
 import io.trijet.environment.MemoryAccount;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.protocol.RegistrationRequest.RegisterBroker;
 import io.trijet.protocol.RegistrationRequest.Replica;
 import io.trijet.protocol.Response;
@@ -49,7 +49,7 @@ public final class ForeignBrokers {
         this.config = config;
         clock = environment.clock();
         expected = new ExpectedBrokers(environment.disk(), clock);
-        memory = environment.memory().open(MemoryShare.CLIENTS);
+        memory = environment.memory().open(MemoryHolder.FOREIGN_BROKERS);
     }
 
     /// Returns whether the previously known brokers have all registered again, or have timed out. Until then, no

@@ -6,7 +6,7 @@ import io.trijet.environment.Clock;
 import io.trijet.environment.Lane;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.protocol.body.MessageModel;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,7 +39,7 @@ public final class LapsedSubscriptions {
     public LapsedSubscriptions(Clock clock, MemoryBudget budget, Lane lane) {
         this.clock = clock;
         this.lane = lane;
-        memory = budget.open(MemoryShare.CLIENTS);
+        memory = budget.open(MemoryHolder.REGISTRATIONS);
     }
 
     /// Called when a group's members have changed. `now` is null if none is left.

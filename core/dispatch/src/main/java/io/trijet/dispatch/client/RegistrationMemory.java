@@ -3,7 +3,7 @@ package io.trijet.dispatch.client;
 
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.protocol.body.ConsumerRegistration;
 import java.util.HashMap;
 import java.util.Map;
@@ -61,7 +61,7 @@ public final class RegistrationMemory {
     private final Map<Groups, Shared> shared = new HashMap<>();
 
     public RegistrationMemory(MemoryBudget budget) {
-        account = budget.open(MemoryShare.CLIENTS);
+        account = budget.open(MemoryHolder.REGISTRATIONS);
         ceilingBytes = budget.heapBytes() / 4;
     }
 

@@ -7,7 +7,7 @@ import io.trijet.environment.Clock;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Environment;
 import io.trijet.environment.Lane;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.name.QuotaKind;
 import io.trijet.protocol.name.SettingScope;
@@ -56,7 +56,7 @@ public final class Quotas {
         this.lane = lane;
         clock = environment.clock();
         usages = new Usages(MAX_USAGES, environment.memory(), clock.nanos(), environment.tuning());
-        held = new ThrottleQueue(lane, clock, environment.memory().open(MemoryShare.REQUESTS), environment.tuning());
+        held = new ThrottleQueue(lane, clock, environment.memory().open(MemoryHolder.THROTTLED), environment.tuning());
         counted = new CountedConnections(usages::closed);
         clients = new ClientNames(lane);
         violations = new QuotaViolations(environment.meter(), clock.nanos());

@@ -18,9 +18,6 @@ final class ThrottleQueue {
     private static final Tunable MAX_BYTES = new Tunable("ThrottleQueue.MAX_BYTES", 16 << 20, 4096);
     /// The estimated heap size of a task and its timer.
     private static final long TASK_BYTES = 200;
-    /// The bytes that may be queued even if the memory budget is exhausted, because quotas matter most under
-    /// overload.
-    private static final long ASSURED_BYTES = 2 << 20;
 
     /// A delayed task. Owned by the lane.
     private static final class Held {
@@ -51,8 +48,7 @@ final class ThrottleQueue {
     /// Delays the task until `untilNanos`, or until `release` is called. Returns false, without running the task,
     /// if the queue is full or closed.
     boolean hold(long untilNanos, long bytes, Runnable task) {
-        boolean fits = memory.heldBytes() + bytes <= ASSURED_BYTES || memory.hasRoom(bytes);
-        if (isClosed || !fits || !room.tryAcquire(bytes)) return false;
+        if (isClosed || !memory.admits(bytes) || !room.tryAcquire(bytes)) return false;
         memory.reserve(TASK_BYTES + bytes);
         lane.post(() -> {
             var one = new Held(task, bytes);

@@ -4,7 +4,7 @@ package io.trijet.dispatch.quota;
 import io.trijet.environment.Address;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
 import io.trijet.protocol.name.SettingScope;
@@ -38,7 +38,7 @@ final class Usages {
         minSweepSize = tuning.get(MIN_SWEEP_SIZE);
         this.max = max;
         maxBytes = StatisticsPart.QUOTAS.limitBytes(budget);
-        memory = budget.open(MemoryShare.STATISTICS);
+        memory = budget.open(MemoryHolder.QUOTA_USAGES);
         sweptNanos = nowNanos - RateLimit.SECOND;
         nextSweep = minSweepSize;
     }

@@ -4,6 +4,7 @@ package io.trijet.dispatch.overload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import io.trijet.environment.Tuning;
 import io.trijet.world.VirtualClock;
@@ -82,7 +83,7 @@ final class InFlightLimitTest {
 
     @Test
     void at_the_memory_budget_a_connection_has_one_request_and_is_resumed_once_when_that_ends() {
-        memory.open(MemoryShare.REQUESTS).reserve(memory.limitBytes(MemoryShare.REQUESTS));
+        memory.open(MemoryHolder.HTTP_RESPONSES).reserve(memory.limitBytes(MemoryShare.REQUESTS));
         var window = limit.newWindow();
         var resumed = new AtomicInteger();
 

@@ -8,7 +8,7 @@ import static io.trijet.dispatch.race.Interleavings.shared;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.environment.MemoryBudget;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +18,7 @@ final class InterleavingsTest {
     @Test
     void a_lost_update_is_found_and_its_interleaving_is_printed() {
         Runnable scenario = () -> {
-            var account = shared(MemoryBudget.standard().open(MemoryShare.REQUESTS));
+            var account = shared(MemoryBudget.standard().open(MemoryHolder.HTTP_RESPONSES));
             Runnable increment = () -> account.set(account.heldBytes() + 1);
             concurrently(increment, increment);
             check("held bytes", account.heldBytes(), 2L);

@@ -7,6 +7,7 @@ import static io.trijet.dispatch.race.Interleavings.explore;
 import static io.trijet.dispatch.race.Interleavings.shared;
 
 import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import io.trijet.storage.index.IndexMemory;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -20,8 +21,8 @@ final class MemoryRaceTest {
     void the_budget_equals_the_sum_of_its_accounts() {
         explore(() -> {
             var budget = shared(MemoryBudget.standard());
-            var common = shared(budget.open(MemoryShare.REQUESTS));
-            var own = shared(budget.open(MemoryShare.REQUESTS));
+            var common = shared(budget.open(MemoryHolder.HTTP_RESPONSES));
+            var own = shared(budget.open(MemoryHolder.HTTP_RESPONSES));
             concurrently(
                     () -> {
                         common.reserve(10);

@@ -3,7 +3,7 @@ package io.trijet.session.call;
 
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.grpc.wire.Code;
 
 /// Counts the calls that have ended while the broker still has their requests, in the share `REQUESTS`. Owned by the
@@ -18,13 +18,11 @@ public final class CancelledCalls {
     private static final int COPIES = 3;
     /// The size up to which a call is always admitted. The broker rejects these itself during a stall.
     private static final int SMALL_BYTES = 8 << 10;
-    /// The memory that cancelled calls may hold without causing rejections, even if others have filled the share.
-    private static final int ASSURED_BYTES = 1 << 20;
 
     private final MemoryAccount memory;
 
     public CancelledCalls(MemoryBudget budget) {
-        memory = budget.open(MemoryShare.REQUESTS);
+        memory = budget.open(MemoryHolder.CANCELLED_CALLS);
     }
 
     /// Estimates the heap that a call with this request keeps. Returns 0 for a receive, which `Receiving` counts,
@@ -37,7 +35,7 @@ public final class CancelledCalls {
     /// Rejects the call as busy and returns false if there would be no room for its `bytes` after a cancellation.
     /// Otherwise arranges for them to be counted then.
     public boolean admit(Call call, long bytes) {
-        if (bytes > SMALL_BYTES && memory.heldBytes() >= ASSURED_BYTES && !memory.hasRoom(bytes)) {
+        if (bytes > SMALL_BYTES && !memory.admits(bytes)) {
             call.reject(Code.TOO_MANY_REQUESTS, memory.reject());
             return false;
         }

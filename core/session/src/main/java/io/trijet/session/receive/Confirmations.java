@@ -3,7 +3,7 @@ package io.trijet.session.receive;
 
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.BatchAck;
@@ -58,7 +58,7 @@ final class Confirmations {
         this.broker = broker;
         this.isMember = isMember;
         this.budget = budget;
-        memory = budget.open(MemoryShare.REQUESTS);
+        memory = budget.open(MemoryHolder.SESSION_REQUESTS);
     }
 
     void onSent(Receive receive, List<UnackedMessage> messages) {

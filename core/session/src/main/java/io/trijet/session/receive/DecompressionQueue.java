@@ -3,7 +3,7 @@ package io.trijet.session.receive;
 
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.Tunable;
 import io.trijet.session.call.SessionLane;
 import java.util.ArrayDeque;
@@ -14,11 +14,10 @@ import java.util.concurrent.TimeUnit;
 /// to a thousand, so concurrent receives would otherwise fill the heap and block the event loop. Owned by the session
 /// lane.
 final class DecompressionQueue {
-    /// The number of responses that may be queued even if producers have exhausted the shared memory budget. A
-    /// response is also accepted while the queue holds less than `ASSURED_BYTES`.
-    private static final int ASSURED_COUNT = 4;
+    /// The number of responses that may be queued even if producers have exhausted the shared memory budget,
+    /// because a single one can exceed the account's minimum.
+    private static final int MIN_QUEUED = 4;
 
-    private static final int ASSURED_BYTES = 256 << 10;
     /// The number of bytes to process per event loop iteration. This takes a few milliseconds, about as long as the
     /// iteration's requests.
     private static final Tunable PASS_BYTES = new Tunable("DecompressionQueue.PASS_BYTES", 1 << 20, 1);
@@ -37,14 +36,13 @@ final class DecompressionQueue {
 
     DecompressionQueue(SessionLane lane, MemoryBudget budget) {
         this.lane = lane;
-        memory = budget.open(MemoryShare.REQUESTS);
+        memory = budget.open(MemoryHolder.COMPRESSED_RESPONSES);
     }
 
     /// Queues the response, or returns the reason for rejecting it if memory is short. For a queued response,
     /// `whenDone` runs once it is complete, is no longer wanted, or has timed out.
     Optional<String> add(ReceiveResponse response, Runnable whenDone) {
-        boolean isAssured = entries.size() < ASSURED_COUNT || memory.heldBytes() < ASSURED_BYTES;
-        if (!isAssured && !memory.hasRoom(response.roughBytes())) return Optional.of(memory.reject());
+        if (entries.size() >= MIN_QUEUED && !memory.admits(response.roughBytes())) return Optional.of(memory.reject());
         memory.reserve(response.roughBytes());
         if (entries.isEmpty()) lane.yieldThen(this::pass);
         entries.add(new Entry(response, lane.nanos() + MAX_WAIT_NANOS, whenDone));

@@ -3,7 +3,7 @@ package io.trijet.session.receive;
 
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.Result;
@@ -40,7 +40,7 @@ final class InvisibleTimeChanges {
         this.lane = lane;
         this.broker = broker;
         this.brokerName = brokerName;
-        memory = budget.open(MemoryShare.REQUESTS);
+        memory = budget.open(MemoryHolder.SESSION_REQUESTS);
     }
 
     void submit(Caller caller, Supplier<Request.Encodable> request, Consumer<Result> then) {

@@ -3,7 +3,7 @@ package io.trijet.session.receive;
 
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.ReceiveMessageRequest;
 import io.trijet.protocol.Result;
@@ -81,7 +81,7 @@ public final class Receiving {
         this.renewals = renewals;
         this.catalog = catalog;
         deliverer = new Deliverer(lane, renewals, new DecompressionQueue(lane, budget));
-        memory = budget.open(MemoryShare.POLLS);
+        memory = budget.open(MemoryHolder.RECEIVES);
     }
 
     public void receive(ReceiveMessageRequest request, Call call) {

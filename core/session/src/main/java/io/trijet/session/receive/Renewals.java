@@ -5,7 +5,7 @@ import io.trijet.cluster.BrokerMetric;
 import io.trijet.dispatch.client.SharedMemberships;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.Meter;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.session.call.BrokerRequests;
@@ -32,8 +32,6 @@ public final class Renewals {
     /// The delay before a message becomes visible again if its consumer has left, or this node was too busy to send
     /// it.
     private static final long RELEASED_MILLIS = 1000;
-    /// The memory guaranteed for tracking unacknowledged messages, even if the shared memory budget is exhausted.
-    private static final long ASSURED_BYTES = 4 << 20;
     /// The memory kept free for other consumers and new clients. A consumer that already holds messages receives
     /// more only while this headroom remains.
     private static final long HEADROOM_BYTES = 4 << 20;
@@ -53,7 +51,7 @@ public final class Renewals {
     public Renewals(
             SessionLane lane, BrokerRequests broker, SharedMemberships memberships, Meter meter, MemoryBudget budget) {
         this.budget = budget;
-        memory = budget.open(MemoryShare.CLIENTS);
+        memory = budget.open(MemoryHolder.RENEWALS);
         this.meter = meter;
         this.lane = lane;
         this.broker = broker;
@@ -89,12 +87,10 @@ public final class Renewals {
     /// Returns the reason for rejecting the receive if unacknowledged messages use too much memory; otherwise
     /// empty.
     Optional<String> rejection(Receive receive) {
-        if (!receive.request().getAutoRenew() || memory.heldBytes() < ASSURED_BYTES) return Optional.empty();
+        if (!receive.request().getAutoRenew() || memory.admits(0, HEADROOM_BYTES)) return Optional.empty();
         boolean holdsNone = holdersOf(receive.call().caller().client()).stream()
                 .allMatch(holder -> holder.messages().isEmpty());
-        return memory.hasRoom(holdsNone ? -ASSURED_BYTES : HEADROOM_BYTES)
-                ? Optional.empty()
-                : Optional.of(memory.reject());
+        return holdsNone && memory.hasRoom(-memory.minimumBytes()) ? Optional.empty() : Optional.of(memory.reject());
     }
 
     /// Starts periodically extending the invisible time of messages that are about to be sent to the consumer.

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.MessageLite;
 import io.trijet.environment.Address;
 import io.trijet.environment.Environment;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.NodeId;
 import io.trijet.environment.Tuning;
 import io.trijet.grpc.wire.Publishing;
@@ -58,7 +58,7 @@ final class ClosedSessionTest {
 
     @Test
     void its_established_streams_end_and_one_that_waits_for_its_settings_stays_open() {
-        var memory = environment.memory().open(MemoryShare.CLIENTS);
+        var memory = environment.memory().open(MemoryHolder.SESSIONS);
         var settings = Settings.newBuilder()
                 .setPublishing(Publishing.getDefaultInstance())
                 .build();

@@ -3,7 +3,7 @@ package io.trijet.shard.index;
 
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.message.MessageCodec;
@@ -100,7 +100,7 @@ public final class TimerCounter {
         this.sources = sources;
         long heapBytes = StatisticsPart.TIMERS.limitBytes(context.memory());
         tally = new TimerTally(
-                context.memory().open(MemoryShare.STATISTICS),
+                context.account(MemoryHolder.TIMER_COUNTS),
                 () -> heapBytes / context.config().shards().size());
         sources.index.whenReset(this::recount);
         recount();

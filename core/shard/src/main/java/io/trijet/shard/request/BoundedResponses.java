@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.request;
 
-import io.trijet.environment.MemoryBudget;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryAccount;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.protocol.Limits;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
@@ -17,18 +17,16 @@ import java.util.Optional;
 /// Nothing is reserved: the caller passes a response to its connection at once, and charges an incomplete body itself.
 /// Thread-safe.
 public final class BoundedResponses {
-    /// The size up to which a response is sent even if the share is full.
-    private static final int ASSURED_BYTES = 1 << 20;
     /// The number of copies of a body that are on the heap at once.
     private static final int COPIES = 2;
 
     private static final String TOO_LARGE = "the response exceeds frame-limit: ";
 
-    private final MemoryBudget budget;
+    private final MemoryAccount memory;
     private final int frameBytes;
 
     public BoundedResponses(ShardContext context) {
-        budget = context.memory();
+        memory = context.account(MemoryHolder.ENCODED_RESPONSES);
         // Clients accept frames of the default size even if the node accepts only smaller ones.
         frameBytes = Math.max(
                 Limits.DEFAULT.frameBytes(),
@@ -52,14 +50,13 @@ public final class BoundedResponses {
     }
 
     private Optional<Response> encodeMore(StepwiseEncoder body, int stepBytes, int maxBytes, String whenTooLarge) {
-        long freeBytes = budget.limitBytes(MemoryShare.REQUESTS) - budget.usedBytes(MemoryShare.REQUESTS);
-        long allowedBytes = Math.min(maxBytes, Math.max(ASSURED_BYTES, freeBytes / COPIES));
+        long allowedBytes = Math.min(maxBytes, Math.max(memory.minimumBytes(), memory.freeBytes() / COPIES));
         if (body.writeUpTo(Math.min(allowedBytes, body.minBytes() + stepBytes)))
             return Optional.of(Response.ok(body.finish()));
         if (body.minBytes() <= allowedBytes) return Optional.empty();
         return Optional.of(
                 allowedBytes < maxBytes
-                        ? Response.reject(ResponseCode.SYSTEM_BUSY, budget.reject(MemoryShare.REQUESTS))
+                        ? Response.reject(ResponseCode.SYSTEM_BUSY, memory.reject())
                         : Response.reject(ResponseCode.SYSTEM_ERROR, whenTooLarge));
     }
 }

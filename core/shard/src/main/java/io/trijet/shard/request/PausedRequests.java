@@ -3,7 +3,7 @@ package io.trijet.shard.request;
 
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.MemoryAccount;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.shard.ShardContext;
@@ -20,9 +20,6 @@ import java.util.function.BooleanSupplier;
 public final class PausedRequests {
     public static final Tunable MAX_COUNT = new Tunable("PausedRequests.MAX_COUNT", 10_000, 64);
 
-    /// The size of partial results that is accepted even if other requests have exhausted the memory budget.
-    private static final long GUARANTEED_BYTES = 2 << 20;
-
     private final ShardContext context;
     private final Log log;
     private final ShardLeadership leadership;
@@ -36,8 +33,8 @@ public final class PausedRequests {
         this.log = log;
         this.leadership = leadership;
         this.isServing = isServing;
-        memory = new RequestMemory(context.memory());
-        results = context.memory().open(MemoryShare.REQUESTS);
+        memory = new RequestMemory(context.account(MemoryHolder.PAUSED_REQUESTS));
+        results = context.account(MemoryHolder.PARTIAL_RESULTS);
     }
 
     RequestSteps stepsOf(Exchange exchange) {
@@ -75,8 +72,7 @@ public final class PausedRequests {
                 context.meter().add(BrokerMetric.REQUESTS_BUSY, 1);
                 return Optional.of(count + " requests are waiting for the disk; try again");
             }
-            if (bytes > 0 && results.heldBytes() + bytes > GUARANTEED_BYTES && !results.hasRoom(bytes))
-                return Optional.of(results.reject());
+            if (bytes > 0 && !results.admits(bytes)) return Optional.of(results.reject());
             count++;
             heldBytes = bytes;
             results.reserve(bytes);

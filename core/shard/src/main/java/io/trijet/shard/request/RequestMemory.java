@@ -2,8 +2,6 @@
 package io.trijet.shard.request;
 
 import io.trijet.environment.MemoryAccount;
-import io.trijet.environment.MemoryBudget;
-import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Command;
 import io.trijet.protocol.ConsumerRequest;
@@ -33,9 +31,6 @@ public final class RequestMemory {
     /// short. Rejecting heartbeats or lock renewals would cost a consumer its queues.
     private static final int RENEWAL_BYTES = 128 << 10;
 
-    /// The request memory that is guaranteed to each component. While it holds less, it accepts every request, even
-    /// if other components have exhausted the shared memory budget.
-    private static final int GUARANTEED_BYTES = 128 << 10;
     /// The heap size of a decoded JSON value, which may take only two bytes of a body.
     private static final int VALUE_BYTES = 80;
     /// The heap size of decoded locks, acknowledgements or broker registrations, per byte of their body.
@@ -48,19 +43,13 @@ public final class RequestMemory {
     /// The heap size of the decoded bodies of those held requests that are `isExempt`.
     private final AtomicLong exemptDecodedBytes = new AtomicLong();
 
-    public RequestMemory(MemoryBudget budget) {
-        this(budget.open(MemoryShare.REQUESTS));
-    }
-
-    RequestMemory(MemoryAccount account) {
+    public RequestMemory(MemoryAccount account) {
         this.account = account;
     }
 
     public boolean admits(ArrivedRequest request) {
         long bytes = heapBytes(request) + decodedBytes(request);
-        return (isExempt(request) && fitsExemption(request))
-                || account.heldBytes() < GUARANTEED_BYTES
-                || account.hasRoom(bytes);
+        return (isExempt(request) && fitsExemption(request)) || account.admits(bytes);
     }
 
     private static boolean isExempt(ArrivedRequest request) {

@@ -2,7 +2,7 @@
 package io.trijet.shard.request;
 
 import io.trijet.environment.MemoryBudget;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import java.util.Optional;
 
 /// The capacity for requests that wait: a configured limit together with the memory budget. Thread-safe.
@@ -16,8 +16,8 @@ public final class RequestRoom {
     private final Part others;
 
     public RequestRoom(PendingRequestLimit limit, MemoryBudget budget) {
-        polls = new Part(limit.emptyCopy(), new RequestMemory(budget.open(MemoryShare.POLLS)));
-        others = new Part(limit, new RequestMemory(budget));
+        polls = new Part(limit.emptyCopy(), new RequestMemory(budget.open(MemoryHolder.ROUTED_POLLS)));
+        others = new Part(limit, new RequestMemory(budget.open(MemoryHolder.ROUTED_REQUESTS)));
     }
 
     /// Returns the count and size limit for requests other than polls. Using it directly skips the memory

@@ -5,6 +5,7 @@ import io.trijet.cluster.config.NodeConfig;
 import io.trijet.cluster.config.NodeList;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import io.trijet.environment.NodeId;
 import java.util.List;
@@ -66,7 +67,7 @@ public final class StateMemory {
     public StateMemory(NodeConfig config, MemoryBudget budget) {
         this.config = config;
         this.budget = budget;
-        account = budget.open(MemoryShare.STATE);
+        account = budget.open(MemoryHolder.REPLICATED_STATE);
     }
 
     /// Returns this node's memory limit for replicated state.

@@ -3,6 +3,7 @@ package io.trijet.shard.statistics;
 
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import java.util.function.IntSupplier;
 
@@ -21,7 +22,7 @@ public final class TrafficMemory {
 
     public TrafficMemory(MemoryBudget budget, IntSupplier shardCount) {
         this.shardCount = shardCount;
-        account = budget.open(MemoryShare.STATISTICS);
+        account = budget.open(MemoryHolder.TRAFFIC_COUNTERS);
         shareBytes = budget.limitBytes(MemoryShare.STATISTICS);
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.environment.Address;
 import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Command;
 import io.trijet.protocol.EditRequest;
@@ -61,7 +62,7 @@ final class RequestMemoryTest {
     /// Holds up to 1,000 copies beyond a tiny budget, and returns how many were admitted.
     private static int admittedCount(ArrivedRequest request) throws InvalidRequestException {
         var budget = new MemoryBudget(1 << 20);
-        var memory = new RequestMemory(budget);
+        var memory = new RequestMemory(budget.open(MemoryHolder.ROUTED_REQUESTS));
         int count = 0;
         for (; count < 1_000 && memory.admits(request); count++) memory.hold(request);
         assertThat(memory.admits(heartbeat(1))).isTrue();
@@ -97,7 +98,7 @@ final class RequestMemoryTest {
         var request =
                 ArrivedRequest.submitted(batch, new Submission(Optional.empty(), Optional.empty(), result), result, 0);
         var budget = new MemoryBudget(1 << 20);
-        var memory = new RequestMemory(budget);
+        var memory = new RequestMemory(budget.open(MemoryHolder.ROUTED_REQUESTS));
 
         memory.hold(request);
         assertThat(budget.usedBytes(MemoryShare.REQUESTS)).isGreaterThan(400L << 10);

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.protocol.name.Names;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class TimerTallyTest {
-    private final MemoryAccount memory = MemoryBudget.standard().open(MemoryShare.STATISTICS);
+    private final MemoryAccount memory = MemoryBudget.standard().open(MemoryHolder.METRIC_SAMPLES);
     private final TimerTally tally = new TimerTally(memory, () -> 700);
 
     private static TimerTally.Destination retry(String group, String origin) {

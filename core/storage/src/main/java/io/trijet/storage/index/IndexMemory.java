@@ -3,6 +3,7 @@ package io.trijet.storage.index;
 
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -52,7 +53,7 @@ public final class IndexMemory {
 
     /// One index's share of the node's index memory. Used only by the shard's thread.
     public final class Portion {
-        private final MemoryAccount account = budget.open(MemoryShare.INDEXES);
+        private final MemoryAccount account = budget.open(MemoryHolder.INDEXES);
         private long residentBytes;
         private boolean isActive;
 

@@ -3,6 +3,7 @@ package io.trijet.entrance.grpc;
 
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import io.trijet.session.call.Method;
 import java.util.LinkedHashSet;
@@ -41,8 +42,8 @@ final class CallMemory {
     CallMemory(MemoryBudget budget, int loopCount) {
         this.budget = budget;
         this.loopCount = loopCount;
-        account = budget.open(MemoryShare.REQUESTS);
-        reserveBytes = budget.heapBytes() / 100;
+        account = budget.open(MemoryHolder.GRPC_CALLS);
+        reserveBytes = account.minimumBytes() / 2;
     }
 
     /// Returns whether a call of this method may proceed on a connection whose other calls hold `connectionBytes`.

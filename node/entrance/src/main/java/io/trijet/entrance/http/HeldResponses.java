@@ -2,7 +2,7 @@
 package io.trijet.entrance.http;
 
 import io.trijet.environment.MemoryBudget;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import java.util.function.Supplier;
 
 /// Charges responses that contain messages to the memory share `REQUESTS` while they are being sent, which can take
@@ -18,7 +18,7 @@ final class HeldResponses {
     }
 
     void send(long heapBytes, Runnable sending) {
-        var memory = budget.get().open(MemoryShare.REQUESTS);
+        var memory = budget.get().open(MemoryHolder.HTTP_RESPONSES);
         memory.set(heapBytes);
         try {
             sending.run();

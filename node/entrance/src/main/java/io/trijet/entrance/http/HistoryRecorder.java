@@ -11,7 +11,7 @@ import io.trijet.entrance.history.BacklogCounter;
 import io.trijet.entrance.history.ClusterHistory;
 import io.trijet.entrance.history.MemberWatch;
 import io.trijet.entrance.history.Sampler;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.protocol.ConsoleRequest;
 import io.trijet.protocol.body.NodeActivity;
 import io.trijet.protocol.name.Names;
@@ -98,7 +98,7 @@ final class HistoryRecorder implements AutoCloseable {
                 broker.config().self().name() + " has started, version " + ProcessFacts.buildVersion(),
                 "");
         var watch = new MemberWatch(events);
-        var memory = broker.parts().environment().memory().open(MemoryShare.STATISTICS);
+        var memory = broker.parts().environment().memory().open(MemoryHolder.METRIC_SAMPLES);
         long dueNanos = System.nanoTime();
         for (boolean isClosed = closed.getCount() == 0; !isClosed; isClosed = awaitClosed()) {
             boolean isDue = System.nanoTime() - dueNanos >= 0;

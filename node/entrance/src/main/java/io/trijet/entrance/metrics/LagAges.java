@@ -4,7 +4,7 @@ package io.trijet.entrance.metrics;
 import io.trijet.broker.log.QueuePlace;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
-import io.trijet.environment.MemoryShare;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.shard.statistics.StatisticsPart;
 import io.trijet.shard.view.NodeView;
 import java.time.Duration;
@@ -59,7 +59,7 @@ final class LagAges {
     LagAges(MemoryBudget budget, LongSupplier nanos, LongSupplier wallMillis) {
         this.nanos = nanos;
         this.wallMillis = wallMillis;
-        memory = budget.open(MemoryShare.STATISTICS);
+        memory = budget.open(MemoryHolder.METRIC_SAMPLES);
         maxBytes = StatisticsPart.LAG_AGES.limitBytes(budget);
     }
 

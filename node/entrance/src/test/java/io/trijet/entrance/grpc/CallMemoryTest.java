@@ -4,6 +4,7 @@ package io.trijet.entrance.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import io.trijet.session.call.Method;
 import java.util.ArrayDeque;
@@ -38,7 +39,7 @@ final class CallMemoryTest {
 
     @Test
     void when_others_have_overfilled_the_share_acknowledgements_go_on_within_the_reserves() {
-        budget.open(MemoryShare.REQUESTS).set(budget.heapBytes());
+        budget.open(MemoryHolder.HTTP_RESPONSES).set(budget.heapBytes());
         long held = 0;
         for (int i = 0; i < 100; i++) held += flood(Method.ACK_MESSAGE);
 
@@ -49,7 +50,7 @@ final class CallMemoryTest {
 
     @Test
     void consumers_go_on_each_time_that_sends_fill_the_share_and_others_overdraw_it() {
-        var others = budget.open(MemoryShare.REQUESTS);
+        var others = budget.open(MemoryHolder.HTTP_RESPONSES);
         for (int round = 0; round < 2; round++) {
             flood(Method.SEND_MESSAGE);
             others.set(budget.limitBytes(MemoryShare.REQUESTS));

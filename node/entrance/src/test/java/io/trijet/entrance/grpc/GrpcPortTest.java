@@ -16,6 +16,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.handler.codec.http2.Http2FrameTypes;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import io.trijet.grpc.health.HealthCheckRequest;
 import io.trijet.grpc.wire.ClientType;
@@ -286,7 +287,7 @@ final class GrpcPortTest {
 
     @Test
     void at_the_memory_budget_a_connection_with_many_sends_is_busy_and_other_calls_go_on() throws Exception {
-        var others = rig.memory.open(MemoryShare.REQUESTS);
+        var others = rig.memory.open(MemoryHolder.HTTP_RESPONSES);
         others.set(rig.memory.limitBytes(MemoryShare.REQUESTS) - 40_000);
         var flooding = rig.connect();
         var sends = send(flooding, 100, 10);

@@ -5,6 +5,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import io.trijet.environment.Meter;
 import io.trijet.runtime.metrics.ServerMetric;
@@ -32,7 +33,6 @@ public final class ClientPortMemory {
     private final MemoryBudget budget;
     private final MemoryAccount objects;
     private final MemoryAccount buffers;
-    private final long guaranteedObjectBytes;
     private final long limitBytes;
     private final Meter meter;
     private final RejectionLog rejections;
@@ -47,8 +47,7 @@ public final class ClientPortMemory {
     public ClientPortMemory(MemoryBudget budget, Meter meter, RejectionLog rejections) {
         this.budget = budget;
         objects = budget.connections();
-        buffers = budget.open(MemoryShare.NETWORK);
-        guaranteedObjectBytes = MemoryShare.CLIENTS.reservedBytes(budget.heapBytes());
+        buffers = budget.open(MemoryHolder.CLIENT_BUFFERS);
         limitBytes = budget.limitBytes(MemoryShare.NETWORK);
         this.meter = meter;
         this.rejections = rejections;
@@ -79,7 +78,7 @@ public final class ClientPortMemory {
     /// client registrations, but are guaranteed a minimum, so that an operator can still connect when registrations
     /// have used it up.
     boolean admitsObjects(Channel channel, long bytes) {
-        if (objects.hasRoom(bytes) || objects.heldBytes() + bytes <= guaranteedObjectBytes) return true;
+        if (objects.admits(bytes)) return true;
         meter.add(ServerMetric.CLIENT_CONNECTIONS_REFUSED, 1);
         rejections.rejected("client connection rejected", channel.remoteAddress(), objects.reject());
         return false;
@@ -89,13 +88,13 @@ public final class ClientPortMemory {
     /// minimum. Memory above that minimum is only borrowed, so the task closes connections when other components
     /// need it back. Any event loop will do, because all live as long as the node.
     void scheduleReclaim(EventLoop loop) {
-        if (objects.heldBytes() <= guaranteedObjectBytes || isLoanWatched.getAndSet(true)) return;
+        if (objects.heldBytes() <= objects.minimumBytes() || isLoanWatched.getAndSet(true)) return;
         var _ = loop.scheduleWithFixedDelay(this::reclaimExcess, 1, 1, TimeUnit.SECONDS);
     }
 
     private void reclaimExcess() {
         long heldBytes = objects.heldBytes();
-        long keptBytes = Math.max(guaranteedObjectBytes, heldBytes - Math.min(budget.overdueBytes(), REPAID_BYTES));
+        long keptBytes = Math.max(objects.minimumBytes(), heldBytes - Math.min(budget.overdueBytes(), REPAID_BYTES));
         for (var connection : Heaviest.of(open, ConnectionMemory::objectBytes, heldBytes, keptBytes))
             if (connection.evict())
                 rejections.rejected(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import io.trijet.runtime.SystemClock;
 import io.trijet.runtime.metrics.CountingMeter;
@@ -87,7 +88,7 @@ final class ClientPortMemoryTest {
 
     @Test
     void connections_keep_their_part_of_a_share_that_registrations_have_filled() {
-        budget.open(MemoryShare.CLIENTS).set(budget.limitBytes(MemoryShare.CLIENTS));
+        budget.open(MemoryHolder.SESSIONS).set(budget.limitBytes(MemoryShare.CLIENTS));
         var first = holding(0);
         var second = holding(0);
 
@@ -107,10 +108,10 @@ final class ClientPortMemoryTest {
                 .takeWhile(each -> each.admitObjects(10_000))
                 .toList();
         assertThat(all).hasSize(34);
-        budget.open(MemoryShare.STATE).set(budget.limitBytes(MemoryShare.STATE));
+        budget.open(MemoryHolder.REPLICATED_STATE).set(budget.limitBytes(MemoryShare.STATE));
         assertThat(openAfterOneSecond(all)).isEqualTo(34);
 
-        budget.open(MemoryShare.INDEXES).set(budget.limitBytes(MemoryShare.INDEXES));
+        budget.open(MemoryHolder.INDEXES).set(budget.limitBytes(MemoryShare.INDEXES));
 
         assertThat(openAfterOneSecond(all)).isEqualTo(29);
         assertThat(openAfterOneSecond(all)).isEqualTo(29);
