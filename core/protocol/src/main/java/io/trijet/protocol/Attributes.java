@@ -2,6 +2,7 @@
 package io.trijet.protocol;
 
 import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.text.InvalidValue;
 import io.trijet.protocol.text.Units;
 import java.util.Map;
 import java.util.Optional;
@@ -70,15 +71,17 @@ public final class Attributes {
     }
 
     /// Validates the new and changed attributes of `owner`. Returns an error message, or empty if they are valid.
-    public Optional<String> validate(String owner, SortedMap<String, String> before, SortedMap<String, String> after) {
+    public Optional<InvalidValue> validate(
+            String owner, SortedMap<String, String> before, SortedMap<String, String> after) {
         for (var attribute : after.entrySet()) {
             var name = attribute.getKey();
             var value = attribute.getValue();
             if (value.equals(before.get(name)) || isSupported(name, value)) continue;
-            return Optional.of("attribute " + name + "=" + value + " of " + owner + " has no effect here: "
-                    + (known.containsKey(name)
-                            ? advice.getOrDefault(name, "this value is not supported")
-                            : "unknown attribute"));
+            return Optional.of(
+                    new InvalidValue("attribute " + name + "=" + value + " of " + owner + " has no effect here: "
+                            + (known.containsKey(name)
+                                    ? advice.getOrDefault(name, "this value is not supported")
+                                    : "unknown attribute")));
         }
         return Optional.empty();
     }

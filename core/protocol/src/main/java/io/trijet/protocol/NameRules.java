@@ -2,6 +2,7 @@
 package io.trijet.protocol;
 
 import io.trijet.protocol.name.Names;
+import io.trijet.protocol.text.InvalidValue;
 import java.util.Optional;
 
 /// Rules for the names of topics, groups and clients (RocketMQ: `TopicValidator`).
@@ -11,41 +12,42 @@ public final class NameRules {
 
     private NameRules() {}
 
-    /// Validates a topic name, and returns an error message or empty. Retry and dead-letter topics may be longer.
-    public static Optional<String> validateTopic(String topic, Limits limits) {
+    /// Validates a topic name. Retry and dead-letter topics may be longer.
+    public static Optional<InvalidValue> validateTopic(String topic, Limits limits) {
         boolean derived = Names.isRetryTopic(topic) || Names.isDeadLetterTopic(topic);
         return validate("topic", topic, derived ? limits.derivedTopicChars() : limits.topicChars());
     }
 
-    /// Validates a group name, and returns an error message or empty.
-    public static Optional<String> validateGroup(String group, Limits limits) {
+    /// Validates a group name.
+    public static Optional<InvalidValue> validateGroup(String group, Limits limits) {
         return validate("group", group, limits.groupChars());
     }
 
-    /// Returns an error message if no group or topic can have so long a name, and otherwise empty.
-    public static Optional<String> validateLengths(String group, String topic, Limits limits) {
+    /// Validates only that a group and a topic can have such long names.
+    public static Optional<InvalidValue> validateLengths(String group, String topic, Limits limits) {
         int maxChars = Math.max(limits.groupChars(), limits.derivedTopicChars());
         if (group.length() > maxChars) return validateGroup(group, limits);
         return topic.length() > maxChars ? validateTopic(topic, limits) : Optional.empty();
     }
 
-    /// Validates a client id, and returns an error message or empty. Any characters are allowed, but the length is
-    /// limited, because ids are stored and displayed.
-    public static Optional<String> validateClientId(String clientId) {
-        if (clientId.isEmpty()) return Optional.of("the client id is empty");
+    /// Validates a client id. Any characters are allowed, but the length is limited, because ids are stored and
+    /// displayed.
+    public static Optional<InvalidValue> validateClientId(String clientId) {
+        if (clientId.isEmpty()) return Optional.of(new InvalidValue("the client id is empty"));
         if (clientId.length() <= MAX_CLIENT_ID_CHARS) return Optional.empty();
-        return Optional.of("the client id has " + clientId.length() + " characters; at most " + MAX_CLIENT_ID_CHARS
-                + " are allowed: set a shorter instanceName");
+        return Optional.of(new InvalidValue("the client id has " + clientId.length() + " characters; at most "
+                + MAX_CLIENT_ID_CHARS + " are allowed: set a shorter instanceName"));
     }
 
-    private static Optional<String> validate(String what, String name, int maxChars) {
-        if (name.isEmpty()) return Optional.of("the " + what + " name is empty");
+    private static Optional<InvalidValue> validate(String what, String name, int maxChars) {
+        if (name.isEmpty()) return Optional.of(new InvalidValue("the " + what + " name is empty"));
         if (name.length() > maxChars)
-            return Optional.of(
-                    "the " + what + " name has " + name.length() + " characters; at most " + maxChars + " are allowed");
+            return Optional.of(new InvalidValue("the " + what + " name has " + name.length() + " characters; at most "
+                    + maxChars + " are allowed"));
         for (int i = 0; i < name.length(); i++) {
             if (!isAllowed(name.charAt(i)))
-                return Optional.of("the " + what + " name '" + name + "' may contain only letters, digits and %|_-");
+                return Optional.of(new InvalidValue(
+                        "the " + what + " name '" + name + "' may contain only letters, digits and %|_-"));
         }
         return Optional.empty();
     }

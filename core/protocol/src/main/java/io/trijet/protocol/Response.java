@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.protocol;
 
+import io.trijet.protocol.text.InvalidValue;
 import java.lang.foreign.MemorySegment;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,11 @@ public record Response(int code, @Nullable String remark, Fields fields, MemoryS
     /// Creates an error response. `remark` is shown to users: say what is wrong and what to do.
     public static Response reject(int code, String remark) {
         return new Response(code, truncate(remark), Fields.NONE, NO_BODY);
+    }
+
+    /// Creates the error response to a request with an invalid name or value.
+    public static Response invalid(InvalidValue value) {
+        return reject(ResponseCode.INVALID_PARAMETER, value.message());
     }
 
     /// Shortens a remark so that it fits a header. A remark may quote a request's body, which can be much larger.

@@ -21,7 +21,7 @@ record AccessCheck(WantedState wanted, PresentState present, Plan plan, CatalogL
         int maxUsers = limits.counts().getOrDefault(CatalogLimits.MAX_USERS, Integer.MAX_VALUE);
         for (var user : access.creations()) {
             var place = placeOf(user.name());
-            UserRules.validateName(user.name()).ifPresent(why -> faults.add(place, why));
+            UserRules.validateName(user.name()).ifPresent(why -> faults.add(place, why.message()));
             PlanCheck.require(Gated.USERS, limits, place, faults);
             if (++userCount > maxUsers)
                 faults.add(place, "this would exceed the limit of " + maxUsers + " users (max-users)");
@@ -29,7 +29,7 @@ record AccessCheck(WantedState wanted, PresentState present, Plan plan, CatalogL
         changedUsers()
                 .forEach(user -> user.password()
                         .flatMap(UserRules::validateSecret)
-                        .ifPresent(why -> faults.add(placeOf(user.name()), why)));
+                        .ifPresent(why -> faults.add(placeOf(user.name()), why.message())));
         access.roles().forEach((user, roles) -> {
             var place = wanted.places().of(Section.USERS, user, UserReader.ROLES);
             PlanCheck.require(Gated.ROLES, limits, place, faults);
@@ -66,7 +66,7 @@ record AccessCheck(WantedState wanted, PresentState present, Plan plan, CatalogL
             if (!RoleName.isRole(put.user())) continue;
             var role = RoleName.of(put.user());
             PlanCheck.require(Gated.ROLES, limits, place, faults);
-            UserRules.validateName(role).ifPresent(why -> faults.add(place, why));
+            UserRules.validateName(role).ifPresent(why -> faults.add(place, why.message()));
             if (roles.add(role) && roles.size() > UserRules.MAX_ROLES)
                 faults.add(place, "this would exceed the limit of " + UserRules.MAX_ROLES + " roles");
         }

@@ -6,6 +6,7 @@ import io.trijet.protocol.NameRules;
 import io.trijet.protocol.body.NamedConfig;
 import io.trijet.protocol.config.ConfigText;
 import io.trijet.protocol.name.Names;
+import io.trijet.protocol.text.InvalidValue;
 import io.trijet.protocol.text.NearestName;
 import io.trijet.tools.apply.WantedState.Section;
 import io.trijet.tools.apply.YamlValue.Member;
@@ -154,15 +155,15 @@ public final class ClusterFiles {
         }
     }
 
-    private void check(Member member, Optional<String> fault) {
-        fault.ifPresent(what -> faults.add(member.place(), what));
+    private void check(Member member, Optional<InvalidValue> fault) {
+        fault.ifPresent(what -> faults.add(member.place(), what.message()));
     }
 
-    private static Optional<String> topicFault(String topic) {
+    private static Optional<InvalidValue> topicFault(String topic) {
         if (Names.isDeadLetterTopic(topic))
             return NameRules.validateGroup(Names.groupOf(topic).orElseThrow(), Limits.DEFAULT);
         return PresentState.isOfSystem(topic)
-                ? Optional.of("topic " + topic + " is a system topic")
+                ? Optional.of(new InvalidValue("topic " + topic + " is a system topic"))
                 : NameRules.validateTopic(topic, Limits.DEFAULT);
     }
 

@@ -42,7 +42,7 @@ record ScopeReader(FileErrors faults) {
     private Optional<String> quota(String scope, Member member, QuotaKind kind) {
         var text = member.value().text().orElse("");
         var fault = SettingScope.parse(scope).flatMap(kind::validateScope).or(() -> kind.validate(text));
-        fault.ifPresent(what -> faults.add(member.value().place(), what));
+        fault.ifPresent(what -> faults.add(member.value().place(), what.message()));
         return fault.isEmpty() ? Optional.of(kind.text(kind.parse(text))) : Optional.empty();
     }
 

@@ -85,7 +85,7 @@ public final class ConsumeCommand implements Callable<Integer> {
     public Integer call() throws Failure, InterruptedException {
         var name = topic.name();
         var fault = NameRules.validateGroup(group, Limits.DEFAULT);
-        if (fault.isPresent()) throw new Failure(ExitCode.USAGE, fault.get(), "");
+        if (fault.isPresent()) throw new Failure(ExitCode.USAGE, fault.get().message(), "");
         var nameServers =
                 reachable(Connections.parseNameServers(context.cluster().nameServers()));
         var cluster = Connections.admin(nameServers);

@@ -31,7 +31,7 @@ final class TopicArgument {
             throw new Failure(ExitCode.USAGE, "specify exactly one topic", "as an argument or with --topic");
         var name = argument.or(() -> option).orElseThrow();
         var fault = NameRules.validateTopic(name, Limits.DEFAULT);
-        if (fault.isPresent()) throw new Failure(ExitCode.USAGE, fault.get(), "");
+        if (fault.isPresent()) throw new Failure(ExitCode.USAGE, fault.get().message(), "");
         return name;
     }
 }

@@ -127,7 +127,8 @@ public final class MetadataCopy {
             broker.groups().forEach((name, group) -> {
                 if (wanted.containsKey(name)) return;
                 var fault = TakeoverRules.fault(name, group);
-                if (fault.isPresent()) add(Outcome.REFUSED, "group", name, fault.get());
+                if (fault.isPresent())
+                    add(Outcome.REFUSED, "group", name, fault.get().message());
                 else wanted.put(name, GroupConfig.fromJson(group));
             });
         var listed = byName(here.groups());
@@ -194,7 +195,8 @@ public final class MetadataCopy {
             var fault = TakeoverRules.fault(topic);
             boolean isStatic =
                     old.brokers().stream().anyMatch(broker -> broker.statics().contains(name));
-            if (fault.isPresent()) add(Outcome.REFUSED, "topic", name, fault.get());
+            if (fault.isPresent())
+                add(Outcome.REFUSED, "topic", name, fault.get().message());
             else if (isStatic) add(Outcome.REFUSED, "topic", name, "its queues are mapped to other brokers");
             else wanted.put(name, permitted(topic, inOrder.contains(name), known));
         });

@@ -9,6 +9,7 @@ import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.json.MalformedJsonException;
+import io.trijet.protocol.text.InvalidValue;
 import io.trijet.tools.takeover.Finding.Verdict;
 import io.trijet.tools.wire.SystemNames;
 import java.util.ArrayList;
@@ -67,7 +68,9 @@ final class TakeoverRules {
         if (statics.contains(topic.name()))
             return new Finding(
                     Verdict.REFUSED, "topic", topic.name(), "a static topic, whose queues are mapped to other brokers");
-        if (fault.isPresent()) return new Finding(Verdict.REFUSED, "topic", topic.name(), fault.get());
+        if (fault.isPresent())
+            return new Finding(
+                    Verdict.REFUSED, "topic", topic.name(), fault.get().message());
         if (ordered.contains(topic.name()))
             return new Finding(
                     Verdict.DIFFERS,
@@ -80,21 +83,21 @@ final class TakeoverRules {
     }
 
     /// Returns the reason why the topic cannot be created in Trijet, or empty if it can.
-    static Optional<String> fault(TopicConfig topic) {
+    static Optional<InvalidValue> fault(TopicConfig topic) {
         return NameRules.validateTopic(topic.name(), Limits.DEFAULT)
                 .or(() -> Attributes.OF_TOPIC.validate(
                         "topic " + topic.name(), Collections.emptySortedMap(), topic.attributes()));
     }
 
     /// Returns the reason why the consumer group cannot be created in Trijet, or empty if it can.
-    static Optional<String> fault(String name, JsonObject group) {
+    static Optional<InvalidValue> fault(String name, JsonObject group) {
         try {
             var config = GroupConfig.fromJson(group);
             return NameRules.validateGroup(name, Limits.DEFAULT)
                     .or(() -> Attributes.OF_GROUP.validate(
                             "group " + name, Collections.emptySortedMap(), config.attributes()));
         } catch (MalformedJsonException e) {
-            return Optional.of(String.valueOf(e.getMessage()));
+            return Optional.of(new InvalidValue(String.valueOf(e.getMessage())));
         }
     }
 
@@ -107,7 +110,8 @@ final class TakeoverRules {
                 .findFirst();
         findings.add(
                 fault.isPresent()
-                        ? new Finding(Verdict.REFUSED, "consumers", name, fault.get())
+                        ? new Finding(
+                                Verdict.REFUSED, "consumers", name, fault.get().message())
                         : new Finding(
                                 Verdict.WORKS,
                                 "consumers",

@@ -22,6 +22,7 @@ import io.trijet.protocol.body.ConsumerRegistration;
 import io.trijet.protocol.body.Heartbeat;
 import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.name.ClientVersion;
+import io.trijet.protocol.text.InvalidValue;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.feature.Feature;
 import io.trijet.shard.request.Exchange;
@@ -136,8 +137,8 @@ public final class HeartbeatHandler implements Feature {
                         .map(sender -> ClientVersion.number(sender.release()))
                         .orElse(exchange.request().format().version()));
         var badName = NameRules.validateClientId(client.id()).or(() -> firstBadName(client, exchange.connection()));
-        if (exchange.rejectIfPresent(ResponseCode.INVALID_PARAMETER, badName)) return;
-        register(heartbeat, pushes.permissions().identified(client, exchange.request()), exchange);
+        if (badName.isPresent()) exchange.answer(Response.invalid(badName.get()));
+        else register(heartbeat, pushes.permissions().identified(client, exchange.request()), exchange);
     }
 
     private void register(Heartbeat heartbeat, Client declared, Exchange exchange) {
@@ -182,7 +183,7 @@ public final class HeartbeatHandler implements Feature {
 
     /// Validates the names of the client's groups. A gRPC producer's groups are named after its topics, whose names
     /// can be longer.
-    private Optional<String> firstBadName(Client client, Connection connection) {
+    private Optional<InvalidValue> firstBadName(Client client, Connection connection) {
         var protocol = context.config().settings().protocol();
         var consumers = client.memberships().keySet().stream().map(group -> NameRules.validateGroup(group, protocol));
         var producers = client.producerGroups().stream()

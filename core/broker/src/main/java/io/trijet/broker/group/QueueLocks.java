@@ -12,6 +12,7 @@ import io.trijet.protocol.body.LockedQueues;
 import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.body.QueueLockRequest;
 import io.trijet.protocol.name.Language;
+import io.trijet.protocol.text.InvalidValue;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.Replication;
@@ -148,6 +149,7 @@ public final class QueueLocks implements Feature {
                     requested.queues().size() + " queues in one request; at most " + MAX_AT_ONCE
                             + " can be locked at once: request the others separately"));
         return NameRules.validateClientId(requested.clientId())
+                .map(InvalidValue::message)
                 .map(why -> Response.reject(ResponseCode.INVALID_PARAMETER, why));
     }
 

@@ -46,7 +46,7 @@ public final class RequestModes {
         if (setting.mode() == RequestMode.PULL)
             changes.propose(new StateChange.KeyValueDeleted(NAMESPACE, key), exchange, Response.ok());
         else if (tooEarly.isPresent()) exchange.reject(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly.get());
-        else if (fault.isPresent()) exchange.reject(ResponseCode.INVALID_PARAMETER, fault.get());
+        else if (fault.isPresent()) exchange.answer(Response.invalid(fault.get()));
         else
             changes.propose(
                     new StateChange.KeyValuePut(NAMESPACE, key, setting.mode().name()), exchange, Response.ok());

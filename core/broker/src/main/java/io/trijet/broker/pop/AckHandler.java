@@ -129,7 +129,7 @@ public final class AckHandler implements Feature {
         // A repeated acknowledgement is logged with its names, even if no such group or topic exists.
         var limits = context.config().settings().protocol();
         var tooLong = NameRules.validateLengths(message.group(), message.queue().topic(), limits);
-        if (tooLong.isPresent()) return Response.reject(ResponseCode.INVALID_PARAMETER, tooLong.get());
+        if (tooLong.isPresent()) return Response.invalid(tooLong.get());
         var delivery =
                 machine.state().deliveries(message.group(), message.queue()).of(message.queueOffset());
         long next = machine.offset(message.group(), RetryQueues.stored(message.group(), message.queue()))

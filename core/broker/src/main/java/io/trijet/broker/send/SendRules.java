@@ -84,7 +84,9 @@ public final class SendRules {
         if (facts.rejection() != null)
             return new Decision.Reject(ResponseCode.SERVICE_NOT_AVAILABLE, facts.rejection());
         var fault = NameRules.validateTopic(send.topic(), facts.limits());
-        if (fault.isPresent()) return new Decision.Reject(ResponseCode.INVALID_PARAMETER, fault.get());
+        if (fault.isPresent())
+            return new Decision.Reject(
+                    ResponseCode.INVALID_PARAMETER, fault.get().message());
         if (Names.isForbiddenForProducers(send.topic())) {
             return new Decision.Reject(
                     ResponseCode.NO_PERMISSION, "topic " + send.topic() + " is a system topic; send to another topic");

@@ -13,6 +13,7 @@ import io.trijet.protocol.UserRequest;
 import io.trijet.protocol.access.SecretUse;
 import io.trijet.protocol.access.UserRules;
 import io.trijet.protocol.body.SecretUses;
+import io.trijet.protocol.text.InvalidValue;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
@@ -85,7 +86,11 @@ public final class SecretRotations implements Feature {
     private void rotate(UserRequest.RotateSecret request, Exchange exchange) {
         var tooEarly = parts.level.rejection(FeatureLevel.TWO_SECRETS, "two secrets for a user");
         if (exchange.rejectIfPresent(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly)) return;
-        if (exchange.rejectIfPresent(ResponseCode.INVALID_PARAMETER, fault(request))) return;
+        var invalid = fault(request);
+        if (invalid.isPresent()) {
+            exchange.answer(Response.invalid(invalid.get()));
+            return;
+        }
         var before = table().user(request.user().name());
         if (before == null) {
             exchange.reject(ResponseCode.NO_PERMISSION, "The user is not exist");
@@ -103,13 +108,13 @@ public final class SecretRotations implements Feature {
         else put(before.rotated(sealed, context.clock().wallMillis() + request.overlapMillis()), exchange);
     }
 
-    private static Optional<String> fault(UserRequest.RotateSecret request) {
-        if (request.user().password().isEmpty()) return Optional.of("password can not be blank");
+    private static Optional<InvalidValue> fault(UserRequest.RotateSecret request) {
+        if (request.user().password().isEmpty()) return Optional.of(new InvalidValue("password can not be blank"));
         boolean isOverlap = request.overlapMillis() > 0 && request.overlapMillis() <= MAX_OVERLAP.toMillis();
         return isOverlap
                 ? request.user().password().flatMap(UserRules::validateSecret)
-                : Optional.of("the overlap of two secrets must be 1 ms to " + MAX_OVERLAP.toDays() + " days, was "
-                        + request.overlapMillis() + " ms");
+                : Optional.of(new InvalidValue("the overlap of two secrets must be 1 ms to " + MAX_OVERLAP.toDays()
+                        + " days, was " + request.overlapMillis() + " ms"));
     }
 
     private void finish(UserRequest.FinishRotation request, Exchange exchange) {

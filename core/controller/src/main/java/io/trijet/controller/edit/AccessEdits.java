@@ -81,7 +81,7 @@ record AccessEdits(EditContext context, PlanDraft draft) {
 
     /// Checks that the subject may have policies. A user must exist; a role is created by its first policy.
     private Optional<EditRejection> subjectFault(String name) {
-        if (RoleName.isRole(name)) return levelFault().or(() -> roleFault(name).map(Rejections::invalid));
+        if (RoleName.isRole(name)) return levelFault().or(() -> roleFault(name));
         if (table().user(name) != null) return Optional.empty();
         return Optional.of(new EditRejection.NotFound(
                 ResponseCode.NO_PERMISSION, "The subject of " + AclInfo.subjectOf(name) + " is not exist."));
@@ -91,11 +91,11 @@ record AccessEdits(EditContext context, PlanDraft draft) {
         return context.level().rejection(FeatureLevel.ROLES, "user roles").map(Rejections::unsupported);
     }
 
-    private Optional<String> roleFault(String name) {
+    private Optional<EditRejection> roleFault(String name) {
         boolean isFull = table().acl(name).isEmpty() && table().allRoles().size() >= UserRules.MAX_ROLES;
         return isFull
-                ? Optional.of("the maximum of " + UserRules.MAX_ROLES + " roles is reached")
-                : UserRules.validateName(RoleName.of(name));
+                ? Optional.of(Rejections.invalid("the maximum of " + UserRules.MAX_ROLES + " roles is reached"))
+                : UserRules.validateName(RoleName.of(name)).map(Rejections::invalid);
     }
 
     private Optional<EditRejection> put(Acl after) {
@@ -118,23 +118,21 @@ record AccessEdits(EditContext context, PlanDraft draft) {
 
     private Optional<EditRejection> setRoles(String name, List<String> roles) {
         var rejection = levelFault()
-                .or(() -> table().user(name) == null
-                        ? Optional.of(UserEdits.NO_USER)
-                        : rolesFault(roles, table()).map(Rejections::invalid));
+                .or(() -> table().user(name) == null ? Optional.of(UserEdits.NO_USER) : rolesFault(roles, table()));
         if (rejection.isEmpty() && !table().roles(name).equals(roles))
             draft.append(new StateChange.RolesGiven(new RolesOfUser(name, roles)));
         return rejection;
     }
 
-    private static Optional<String> rolesFault(List<String> roles, AccessTable table) {
+    private static Optional<EditRejection> rolesFault(List<String> roles, AccessTable table) {
         if (roles.size() > UserRules.MAX_ROLES_OF_USER)
-            return Optional.of("a user can have at most " + UserRules.MAX_ROLES_OF_USER + " roles");
+            return Optional.of(Rejections.invalid("a user can have at most " + UserRules.MAX_ROLES_OF_USER + " roles"));
         var known = table.allRoles();
         return roles.stream()
                 .filter(role -> !known.contains(role))
                 .findFirst()
-                .map(role -> "role " + role + " does not exist; existing roles: " + known
-                        + ". A role is created with its first policy");
+                .map(role -> Rejections.invalid("role " + role + " does not exist; existing roles: " + known
+                        + ". A role is created with its first policy"));
     }
 
     private static Difference.OfValues difference(Edit.OfAccess edit, AccessTable before, AccessTable after) {

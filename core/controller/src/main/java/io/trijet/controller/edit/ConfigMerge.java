@@ -25,7 +25,7 @@ final class ConfigMerge<C extends NamedConfig<C>> {
 
         /// Returns why a new or changed config is invalid. The attributes that it already had are not checked
         /// again.
-        Optional<String> validate(C config, SortedMap<String, String> attributesBefore, Edit.Mode mode);
+        Optional<EditRejection> validate(C config, SortedMap<String, String> attributesBefore, Edit.Mode mode);
     }
 
     /// The configs of one topic or group on each shard, before the first edit and after the last.
@@ -53,20 +53,21 @@ final class ConfigMerge<C extends NamedConfig<C>> {
         var before = earlier == null ? table.onEach(brokers, edit.name()) : earlier.after();
         if (before.isEmpty() && edit.mode() == Edit.Mode.ALTER) return Optional.of(rules.notFound(edit.name()));
         var malformed = formFault(edit);
-        if (malformed.isPresent()) return malformed.map(Rejections::invalid);
+        if (malformed.isPresent()) return malformed;
         var after = edit.applyTo(before, brokers);
         byName.put(edit.name(), new Merged<>(edit.name(), earlier == null ? before : earlier.before(), after));
         return context.isValidated() ? fault(before, after, edit.mode()) : Optional.empty();
     }
 
-    private Optional<String> formFault(Edit.Put<C> edit) {
+    private Optional<EditRejection> formFault(Edit.Put<C> edit) {
         var change = edit.patch().attributes();
         int count = edit.initial().attributes().size()
                 + change.set().size()
                 + change.removed().size();
         if (count > MAX_ATTRIBUTES)
-            return Optional.of("an edit names " + count + " attributes; the maximum is " + MAX_ATTRIBUTES);
-        return edit.patch().validate(edit.initial());
+            return Optional.of(
+                    Rejections.invalid("an edit names " + count + " attributes; the maximum is " + MAX_ATTRIBUTES));
+        return edit.patch().validate(edit.initial()).map(Rejections::invalid);
     }
 
     private Optional<EditRejection> fault(SortedMap<String, C> before, SortedMap<String, C> after, Edit.Mode mode) {
@@ -76,8 +77,7 @@ final class ConfigMerge<C extends NamedConfig<C>> {
         return Rejections.first(after.entrySet(), each -> {
             var known = before.get(each.getKey());
             if (each.getValue().equals(known)) return Optional.empty();
-            return rules.validate(each.getValue(), known == null ? inherited : known.attributes(), mode)
-                    .map(Rejections::invalid);
+            return rules.validate(each.getValue(), known == null ? inherited : known.attributes(), mode);
         });
     }
 

@@ -106,20 +106,23 @@ record GroupEdits(EditContext context, PlanDraft draft) implements ConfigMerge.R
     }
 
     @Override
-    public Optional<String> validate(GroupConfig group, SortedMap<String, String> attributesBefore, Edit.Mode mode) {
+    public Optional<EditRejection> validate(
+            GroupConfig group, SortedMap<String, String> attributesBefore, Edit.Mode mode) {
         var name = NameRules.validateGroup(
                 group.name(), context.config().settings().protocol());
         // A group that an earlier version stored under an invalid name can still be paused.
-        if (name.isPresent() && mode != Edit.Mode.ALTER) return name;
+        if (name.isPresent() && mode != Edit.Mode.ALTER) return name.map(Rejections::invalid);
         var attributes = Attributes.OF_GROUP.validate("group " + group.name(), attributesBefore, group.attributes());
-        if (attributes.isPresent()) return attributes;
+        if (attributes.isPresent()) return attributes.map(Rejections::invalid);
         if (group.retryQueues() < 0 || group.retryQueues() > MAX_RETRY_QUEUES) {
-            return Optional.of("retryQueueNums must be 0 to " + MAX_RETRY_QUEUES + ", was " + group.retryQueues());
+            return Optional.of(Rejections.invalid(
+                    "retryQueueNums must be 0 to " + MAX_RETRY_QUEUES + ", was " + group.retryQueues()));
         }
         if (group.maxRetries() < -1) {
-            return Optional.of("retryMaxTimes must be -1 or more, was " + group.maxRetries());
+            return Optional.of(Rejections.invalid("retryMaxTimes must be -1 or more, was " + group.maxRetries()));
         }
         return group.retryPolicy()
-                .flatMap(_ -> context.level().rejection(FeatureLevel.SESSIONS, "groups with their own retry policy"));
+                .flatMap(_ -> context.level().rejection(FeatureLevel.SESSIONS, "groups with their own retry policy"))
+                .map(Rejections::invalid);
     }
 }

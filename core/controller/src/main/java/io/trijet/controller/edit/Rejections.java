@@ -3,6 +3,7 @@ package io.trijet.controller.edit;
 
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.edit.EditRejection;
+import io.trijet.protocol.text.InvalidValue;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Function;
@@ -13,6 +14,10 @@ final class Rejections {
 
     static EditRejection invalid(String remark) {
         return new EditRejection.Invalid(ResponseCode.INVALID_PARAMETER, remark);
+    }
+
+    static EditRejection invalid(InvalidValue value) {
+        return invalid(value.message());
     }
 
     static EditRejection limitReached(String remark) {

@@ -13,10 +13,7 @@ import java.util.Optional;
 record SettingEdits(EditContext context, PlanDraft draft) {
     Optional<EditRejection> plan(List<Edit.AlterSettings> edits) {
         return Rejections.first(
-                edits,
-                edit -> SettingRules.levelFault(context.level())
-                        .map(Rejections::unsupported)
-                        .or(() -> alter(edit)));
+                edits, edit -> SettingRules.levelFault(context.level()).or(() -> alter(edit)));
     }
 
     private Optional<EditRejection> alter(Edit.AlterSettings edit) {

@@ -7,6 +7,7 @@ import io.trijet.cluster.config.NodeConfig;
 import io.trijet.cluster.retention.ClusterRetention;
 import io.trijet.protocol.body.ScopedSettings;
 import io.trijet.protocol.body.SettingsChange;
+import io.trijet.protocol.edit.EditRejection;
 import io.trijet.protocol.name.QuotaKind;
 import io.trijet.protocol.name.SettingScope;
 import io.trijet.protocol.name.SettingScope.Kind;
@@ -91,8 +92,8 @@ public final class SettingRules {
                                     + Arrays.stream(QuotaKind.values())
                                             .map(QuotaKind::key)
                                             .collect(Collectors.joining(", "))));
-            kind.validateScope(scope).ifPresent(reason -> {
-                throw new IllegalArgumentException(reason);
+            kind.validateScope(scope).ifPresent(invalid -> {
+                throw new IllegalArgumentException(invalid.message());
             });
             quotas.put(key, kind.text(kind.parse(value)));
         });
@@ -138,9 +139,9 @@ public final class SettingRules {
         }
     }
 
-    /// Returns an error message if the feature level does not support dynamic settings yet, and otherwise empty.
-    public static Optional<String> levelFault(FeatureLevel level) {
-        return level.rejection(FeatureLevel.SETTINGS, "dynamic settings");
+    /// Rejects every change while the feature level does not support dynamic settings.
+    public static Optional<EditRejection> levelFault(FeatureLevel level) {
+        return level.rejection(FeatureLevel.SETTINGS, "dynamic settings").map(Rejections::unsupported);
     }
 
     /// Checks that the feature level supports these keys. A node of an earlier version would ignore all settings if

@@ -100,25 +100,32 @@ final class TopicEdits implements ConfigMerge.Rules<TopicConfig> {
     }
 
     @Override
-    public Optional<String> validate(TopicConfig topic, SortedMap<String, String> attributesBefore, Edit.Mode mode) {
+    public Optional<EditRejection> validate(
+            TopicConfig topic, SortedMap<String, String> attributesBefore, Edit.Mode mode) {
         return TopicRules.validate(
                         topic,
                         topics.isSystem(topic.name()),
                         config.limits().count(Limit.MAX_QUEUES_PER_TOPIC),
                         config.settings().protocol())
-                .or(() -> Attributes.OF_TOPIC.validate("topic " + topic.name(), attributesBefore, topic.attributes()))
+                .or(() -> Attributes.OF_TOPIC
+                        .validate("topic " + topic.name(), attributesBefore, topic.attributes())
+                        .map(Rejections::invalid))
                 .or(() -> retentionFault(topic.attributes()))
                 .or(() -> topic.hasPriorities()
-                        ? context.level().rejection(FeatureLevel.SESSIONS, "topics with priorities")
+                        ? context.level()
+                                .rejection(FeatureLevel.SESSIONS, "topics with priorities")
+                                .map(Rejections::invalid)
                         : Optional.empty());
     }
 
-    private Optional<String> retentionFault(Map<String, String> attributes) {
+    private Optional<EditRejection> retentionFault(Map<String, String> attributes) {
         boolean isOwn = Stream.of(Attributes.RESERVE_TIME, Attributes.RESERVE_SIZE)
                 .map(name -> attributes.getOrDefault(name, Attributes.NOT_RESERVED))
                 .anyMatch(value -> !value.equals(Attributes.NOT_RESERVED));
         return isOwn
-                ? context.level().rejection(FeatureLevel.RETENTION, "topics with their own retention period")
+                ? context.level()
+                        .rejection(FeatureLevel.RETENTION, "topics with their own retention period")
+                        .map(Rejections::invalid)
                 : Optional.empty();
     }
 }

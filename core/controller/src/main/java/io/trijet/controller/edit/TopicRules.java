@@ -5,6 +5,7 @@ import io.trijet.protocol.Limits;
 import io.trijet.protocol.NameRules;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.edit.EditRejection;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -13,22 +14,23 @@ import java.util.TreeMap;
 public final class TopicRules {
     private TopicRules() {}
 
-    /// Validates a topic's name, permission and queue counts. Returns an error message, or empty if they are valid.
-    public static Optional<String> validate(TopicConfig topic, boolean isSystem, int maxQueues, Limits limits) {
+    /// Validates a topic's name, permission and queue counts.
+    static Optional<EditRejection> validate(TopicConfig topic, boolean isSystem, int maxQueues, Limits limits) {
         var nameFault = NameRules.validateTopic(topic.name(), limits);
-        if (nameFault.isPresent()) return nameFault;
-        if (isSystem) return Optional.of("topic " + topic.name() + " is a system topic");
+        if (nameFault.isPresent()) return nameFault.map(Rejections::invalid);
+        if (isSystem) return Optional.of(Rejections.invalid("topic " + topic.name() + " is a system topic"));
         if (!Permission.isValid(topic.permission())) {
-            return Optional.of("permission " + topic.permission() + " of topic " + topic.name()
-                    + " is not a sum of 4 (read), 2 (write) and 1 (inherit)");
+            return Optional.of(Rejections.invalid("permission " + topic.permission() + " of topic " + topic.name()
+                    + " is not a sum of 4 (read), 2 (write) and 1 (inherit)"));
         }
         var queueFault = queueFault("read", topic.readQueues(), maxQueues);
         return queueFault.isPresent() ? queueFault : queueFault("write", topic.writeQueues(), maxQueues);
     }
 
-    private static Optional<String> queueFault(String what, int count, int maxQueues) {
+    private static Optional<EditRejection> queueFault(String what, int count, int maxQueues) {
         if (count >= 1 && count <= maxQueues) return Optional.empty();
-        return Optional.of("a topic must have 1 to " + maxQueues + " queues to " + what + ", was " + count);
+        return Optional.of(
+                Rejections.invalid("a topic must have 1 to " + maxQueues + " queues to " + what + ", was " + count));
     }
 
     /// Parses attribute changes of the form `+name=value,-name` into a map whose keys keep their sign. Returns

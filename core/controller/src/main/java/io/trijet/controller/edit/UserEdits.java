@@ -29,7 +29,7 @@ record UserEdits(EditContext context, PlanDraft draft) {
         var rejection = context.level()
                 .rejection("users and permissions")
                 .map(Rejections::unsupported)
-                .or(() -> fault(wanted).map(Rejections::invalid));
+                .or(() -> fault(wanted));
         if (rejection.isPresent()) return rejection;
         var before = table().user(wanted.name());
         var secret = before != null && isPreview()
@@ -46,14 +46,15 @@ record UserEdits(EditContext context, PlanDraft draft) {
         return Optional.empty();
     }
 
-    private Optional<String> fault(UserInfo wanted) {
+    private Optional<EditRejection> fault(UserInfo wanted) {
         var name = wanted.name();
         var nameFault = UserRules.validateName(name);
-        if (nameFault.isPresent()) return nameFault;
-        if (wanted.password().isEmpty()) return Optional.of("password can not be blank");
+        if (nameFault.isPresent()) return nameFault.map(Rejections::invalid);
+        if (wanted.password().isEmpty()) return Optional.of(Rejections.invalid("password can not be blank"));
         if (table().users().size() >= settings().maxUsers() && table().user(name) == null)
-            return Optional.of("the maximum of " + settings().maxUsers() + " users is reached: max-users");
-        return wanted.password().flatMap(UserRules::validateSecret);
+            return Optional.of(
+                    Rejections.invalid("the maximum of " + settings().maxUsers() + " users is reached: max-users"));
+        return wanted.password().flatMap(UserRules::validateSecret).map(Rejections::invalid);
     }
 
     Optional<EditRejection> alter(UserInfo wanted) {

@@ -68,7 +68,7 @@ public final class GroupAdministration implements Feature {
         var fault = byName.keySet().stream()
                 .flatMap(name -> NameRules.validateGroup(name, config.settings().protocol()).stream())
                 .findFirst();
-        if (fault.isPresent()) exchange.reject(ResponseCode.INVALID_PARAMETER, fault.get());
+        if (fault.isPresent()) exchange.answer(Response.invalid(fault.get()));
         else groups.createMissing(List.copyOf(byName.values()), () -> exchange.answer(Response.ok()));
     }
 

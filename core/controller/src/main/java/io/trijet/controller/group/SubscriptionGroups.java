@@ -15,7 +15,6 @@ import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateMachine;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -121,7 +120,7 @@ public final class SubscriptionGroups {
         var records = missing.isEmpty()
                 ? List.<StateChange>of()
                 : EditPlanner.autoCreate(config, machine.state(), level, missing);
-        if (records.isEmpty() || memoryFault(records).isPresent()) {
+        if (records.isEmpty() || !admit(records)) {
             whenDone.run();
             return;
         }
@@ -156,11 +155,12 @@ public final class SubscriptionGroups {
         return wanted.orderly() && machine.state().offsetsOf(wanted.name()).isEmpty();
     }
 
-    /// Returns an error, and counts the rejection, if the replicas lack the memory for these records; otherwise
-    /// empty.
-    private Optional<String> memoryFault(List<StateChange> records) {
+    /// Returns whether the replicas have the memory for these records, and counts a rejection if not.
+    private boolean admit(List<StateChange> records) {
         var admission = machine.admission();
-        return admission.admits(records) ? Optional.empty() : Optional.of(admission.reject());
+        if (admission.admits(records)) return true;
+        var _ = admission.reject();
+        return false;
     }
 
     private boolean hasRetryTopic(String group) {

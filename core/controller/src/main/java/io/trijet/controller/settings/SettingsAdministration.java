@@ -77,7 +77,11 @@ public final class SettingsAdministration implements Feature {
     }
 
     private void check(CheckSettings request, Exchange exchange) {
-        if (exchange.rejectIfPresent(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, SettingRules.levelFault(level))) return;
+        var tooEarly = SettingRules.levelFault(level);
+        if (tooEarly.isPresent()) {
+            exchange.reject(tooEarly.get().code(), tooEarly.get().remark());
+            return;
+        }
         try {
             var checked = rules.checked(table(), request.wanted());
             exchange.answer(Response.ok(checked.encode()));

@@ -29,13 +29,14 @@ class TopicRulesTest {
         var found = TopicRules.validate(TopicConfig.of(name, queues, permission), false, 100, Limits.DEFAULT);
 
         if (fault.isEmpty()) assertThat(found).isEmpty();
-        else assertThat(found).hasValueSatisfying(why -> assertThat(why).contains(fault));
+        else
+            assertThat(found).hasValueSatisfying(why -> assertThat(why.remark()).contains(fault));
     }
 
     @Test
     void the_brokers_own_topics_are_not_created() {
         assertThat(TopicRules.validate(TopicConfig.of("TBW102", 4, 6), true, 100, Limits.DEFAULT))
-                .hasValueSatisfying(why -> assertThat(why).contains("TBW102"));
+                .hasValueSatisfying(why -> assertThat(why.remark()).contains("TBW102"));
     }
 
     private static Optional<SortedMap<String, String>> changed(SortedMap<String, String> before, String change) {

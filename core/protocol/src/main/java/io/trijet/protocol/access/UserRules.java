@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.protocol.access;
 
+import io.trijet.protocol.text.InvalidValue;
 import java.util.Optional;
 
 /// Validation rules for users and roles that apply in every cluster. Nodes enforce them, and `trijet apply` checks
@@ -20,20 +21,20 @@ public final class UserRules {
 
     private UserRules() {}
 
-    /// Validates a user or role name, and returns an error message or empty.
-    public static Optional<String> validateName(String name) {
+    /// Validates a user or role name.
+    public static Optional<InvalidValue> validateName(String name) {
         boolean isName = !name.isEmpty()
                 && name.length() <= MAX_NAME_CHARS
                 && name.chars().allMatch(c -> c > ' ' && c < 127 && c != ':' && c != ',');
         return isName
                 ? Optional.empty()
-                : Optional.of("a user or role name must consist of 1 to " + MAX_NAME_CHARS
-                        + " printable ASCII characters other than space, comma and colon");
+                : Optional.of(new InvalidValue("a user or role name must consist of 1 to " + MAX_NAME_CHARS
+                        + " printable ASCII characters other than space, comma and colon"));
     }
 
-    public static Optional<String> validateSecret(String secret) {
+    public static Optional<InvalidValue> validateSecret(String secret) {
         return secret.length() > MAX_SECRET_CHARS
-                ? Optional.of("a password must have at most " + MAX_SECRET_CHARS + " characters")
+                ? Optional.of(new InvalidValue("a password must have at most " + MAX_SECRET_CHARS + " characters"))
                 : Optional.empty();
     }
 }

@@ -7,6 +7,7 @@ import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.json.JsonValue;
 import io.trijet.protocol.json.MalformedJsonException;
+import io.trijet.protocol.text.InvalidValue;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -96,19 +97,20 @@ public record ConfigPatch(SortedMap<String, JsonValue> fields, SettingsChange at
 
     /// Returns why the patch cannot be applied to this kind of config: an unknown field, or a value of the wrong
     /// type.
-    public <C extends NamedConfig<C>> Optional<String> validate(C config) {
+    public <C extends NamedConfig<C>> Optional<InvalidValue> validate(C config) {
         var known = new TreeSet<>(fieldsOf(config).keySet());
         if (config instanceof TopicConfig) known.addAll(List.of(QUEUES, READ_WRITE));
         for (var field : fields.entrySet()) {
             if (!known.contains(field.getKey()))
-                return Optional.of("unknown field '" + field.getKey() + "'; valid fields: " + known);
-            if (field.getValue() instanceof JsonValue.Null) return Optional.of(field.getKey() + " has no value");
+                return Optional.of(new InvalidValue("unknown field '" + field.getKey() + "'; valid fields: " + known));
+            if (field.getValue() instanceof JsonValue.Null)
+                return Optional.of(new InvalidValue(field.getKey() + " has no value"));
         }
         try {
             var _ = applyTo(config);
             return Optional.empty();
         } catch (MalformedJsonException e) {
-            return Optional.of(String.valueOf(e.getMessage()));
+            return Optional.of(new InvalidValue(String.valueOf(e.getMessage())));
         }
     }
 

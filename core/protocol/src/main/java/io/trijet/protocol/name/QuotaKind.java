@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.protocol.name;
 
+import io.trijet.protocol.text.InvalidValue;
 import io.trijet.protocol.text.Units;
 import java.util.Arrays;
 import java.util.Optional;
@@ -60,11 +61,12 @@ public enum QuotaKind {
         return unit != Unit.COUNT;
     }
 
-    /// Returns an error message if this quota does not apply to the scope, and otherwise empty.
-    public Optional<String> validateScope(SettingScope scope) {
+    /// Validates that this quota applies to the scope.
+    public Optional<InvalidValue> validateScope(SettingScope scope) {
         boolean isOfProducers = this == MESSAGES_IN || this == BYTES_IN;
         return isOfProducers && scope.kind() == SettingScope.Kind.GROUP
-                ? Optional.of("a consumer group does not send messages: limit it with out, out-bytes or connections")
+                ? Optional.of(new InvalidValue(
+                        "a consumer group does not send messages: limit it with out, out-bytes or connections"))
                 : Optional.empty();
     }
 
@@ -72,13 +74,13 @@ public enum QuotaKind {
         return Arrays.stream(values()).filter(kind -> kind.key().equals(key)).findFirst();
     }
 
-    /// Validates a quota value. Returns an error message with the expected form, or empty if `parse` accepts it.
-    public Optional<String> validate(String text) {
+    /// Validates that `parse` accepts a quota value.
+    public Optional<InvalidValue> validate(String text) {
         try {
             var _ = parse(text);
             return Optional.empty();
         } catch (IllegalArgumentException e) {
-            return Optional.of(String.valueOf(e.getMessage()));
+            return Optional.of(new InvalidValue(String.valueOf(e.getMessage())));
         }
     }
 

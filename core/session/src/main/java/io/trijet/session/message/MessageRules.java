@@ -42,7 +42,7 @@ public record MessageRules(Limits limits, Supplier<DelayLimits> delays) {
     }
 
     private Optional<Status> topicFault(String topic) {
-        return NameRules.validateTopic(topic, limits).flatMap(why -> reject(Code.ILLEGAL_TOPIC, why));
+        return NameRules.validateTopic(topic, limits).flatMap(why -> reject(Code.ILLEGAL_TOPIC, why.message()));
     }
 
     private Optional<Status> bodyFault(Message message) {

@@ -69,7 +69,7 @@ public record Consuming(BrokerRequests broker, Renewals renewals, Limits limits)
     private Optional<Status> nameFault(AckMessageRequest request) {
         return NameRules.validateLengths(
                         request.getGroup().getName(), request.getTopic().getName(), limits)
-                .map(why -> Statuses.of(Code.BAD_REQUEST, why));
+                .map(why -> Statuses.of(Code.BAD_REQUEST, why.message()));
     }
 
     private void acknowledge(String brokerName, List<Entry> entries, Call call, Runnable then) {

@@ -21,6 +21,7 @@ import io.trijet.protocol.NameRules;
 import io.trijet.protocol.Result;
 import io.trijet.protocol.body.QueueCounts;
 import io.trijet.protocol.name.Names;
+import io.trijet.protocol.text.InvalidValue;
 import io.trijet.session.call.BrokerRequests;
 import io.trijet.session.call.Call;
 import io.trijet.session.call.SessionLane;
@@ -73,9 +74,9 @@ public final class Routes {
     public void query(QueryRouteRequest request, Call call) {
         var topic = request.getTopic().getName();
         var fault = Names.isSystemTopic(topic)
-                ? Optional.of("cannot access system topic " + topic)
+                ? Optional.of(new InvalidValue("cannot access system topic " + topic))
                 : NameRules.validateTopic(topic, limits);
-        if (fault.isPresent()) call.reject(Code.ILLEGAL_TOPIC, fault.get());
+        if (fault.isPresent()) call.reject(Code.ILLEGAL_TOPIC, fault.get().message());
         else
             fetch(topic, call, found -> {
                 var response = QueryRouteResponse.newBuilder().setStatus(found.status);
@@ -136,7 +137,7 @@ public final class Routes {
             // Any retry topic has a route before it exists, so the cache would keep a name of any length.
             NameRules.validateTopic(topic, limits)
                     .ifPresentOrElse(
-                            why -> whenFound.accept(Lookup.nothing(Statuses.of(Code.TOPIC_NOT_FOUND, why))),
+                            why -> whenFound.accept(Lookup.nothing(Statuses.of(Code.TOPIC_NOT_FOUND, why.message()))),
                             () -> fetch(topic, call, whenFound));
     }
 

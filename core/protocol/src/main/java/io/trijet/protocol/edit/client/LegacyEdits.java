@@ -168,7 +168,7 @@ final class LegacyEdits {
             throw invalid("broker names must be among " + calls.brokers() + ", were " + selected);
         if (edit instanceof Edit.Put<C> put) {
             var fault = put.patch().validate(put.initial());
-            if (fault.isPresent()) throw invalid(fault.get());
+            if (fault.isPresent()) throw invalid(fault.get().message());
             if (put.mode() == Edit.Mode.ALTER && current.isEmpty())
                 throw LegacyCalls.abort(new EditRejection.NotFound(missingCode, edit.resource() + " does not exist"));
         }
