@@ -54,8 +54,8 @@ public final class Job {
 
     private final Supplier<Scope> scopes;
     private final String name;
-    private final ReadPriority priority;
     private final Step step;
+    private Supplier<ReadPriority> priority;
     private LongSupplier readAheadBytes = () -> 0;
     private @Nullable Consumer<IOException> whenUnreadable;
     private @Nullable Waits waits;
@@ -74,7 +74,7 @@ public final class Job {
         this.scopes = scopes;
         this.scope = scopes.get();
         this.name = name;
-        this.priority = priority;
+        this.priority = () -> priority;
         this.step = step;
     }
 
@@ -115,6 +115,12 @@ public final class Job {
         return this;
     }
 
+    /// Has `current` choose the priority of each load.
+    public Job prioritizedBy(Supplier<ReadPriority> current) {
+        priority = current;
+        return this;
+    }
+
     /// Sets the listener for an I/O error, which ends the job. Without one, the error stops the node.
     public Job whenUnreadable(Consumer<IOException> listener) {
         whenUnreadable = listener;
@@ -146,6 +152,11 @@ public final class Job {
         return scope.isOpen() && (pending != null || (isInStep && !isCancelledInStep));
     }
 
+    /// Returns whether the next step waits for a load, its turn or its time.
+    public boolean isWaiting() {
+        return scope.isOpen() && pending != null;
+    }
+
     /// Runs a step now if the job is idle, and otherwise acts like `wake`.
     public void run() {
         if (needsStep()) runStep();
@@ -154,6 +165,20 @@ public final class Job {
     /// Makes sure that a step begins after this call, in a later task.
     public void wake() {
         if (needsStep()) proceed(Next.MORE);
+    }
+
+    /// Returns the result of `read` if its data is cached. Otherwise a step follows once that data has been loaded, or
+    /// at the end of a wait that has begun before, so that one load is in progress at most.
+    ///
+    /// This suits an event that must take effect in its own task and order, such as a member's message. The step then
+    /// handles the latest such event again.
+    public <T, E extends Exception> Optional<T> readOrLoad(CachedReads.Read<T, E> read) throws E {
+        try {
+            return Optional.of(CachedReads.attempt(read));
+        } catch (ColdReadException cold) {
+            if (isInStep ? pending == null : needsStep()) load(cold);
+            return Optional.empty();
+        }
     }
 
     /// Drops the pending step, or whatever the running one returns.
@@ -191,13 +216,15 @@ public final class Job {
         } finally {
             isInStep = false;
         }
+        // The step has called `readOrLoad`.
+        if (pending != null) return;
         if (miss != null && !isCancelledInStep) load(miss);
         else if (isWokenInStep) proceed(Next.MORE);
         else if (!isCancelledInStep) proceed(next);
     }
 
     private void load(ColdReadException miss) {
-        pause().ifPresent(wait -> miss.load(scope, priority, readAheadBytes.getAsLong(), wait));
+        pause().ifPresent(wait -> miss.load(scope, priority.get(), readAheadBytes.getAsLong(), wait));
     }
 
     private void proceed(Next next) {

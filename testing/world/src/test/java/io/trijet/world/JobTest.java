@@ -82,6 +82,34 @@ final class JobTest {
     }
 
     @Test
+    void cold_reads_outside_a_step_share_one_load_and_do_not_delay_cached_ones() {
+        var job = job(() -> DONE);
+
+        onLane(() -> {
+            assertThat(job.readOrLoad(this::read)).isEmpty();
+            assertThat(job.readOrLoad(this::read)).isEmpty();
+            assertThat(job.readOrLoad(() -> "cached")).contains("cached");
+            assertThat(job.isWaiting()).isTrue();
+        });
+        assertThat(stepCount).isZero();
+        world.runFor(2 * LOAD_NANOS);
+
+        assertThat(loads).hasSize(1);
+        assertThat(stepCount).isOne();
+    }
+
+    @Test
+    void a_step_that_starts_a_load_itself_is_repeated_only_after_it() {
+        var job = job(() -> jobs.getLast().readOrLoad(this::read).isPresent() ? DONE : MORE);
+
+        onLane(job::run);
+        world.runFor(2 * LOAD_NANOS);
+
+        assertThat(loads).hasSize(1);
+        assertThat(stepCount).isEqualTo(2);
+    }
+
+    @Test
     void a_load_that_ends_after_a_cancellation_or_a_close_repeats_nothing() {
         var cancelled = coldJob();
         onLane(cancelled::run);
