@@ -236,14 +236,15 @@ public final class ShardFixture {
         indexer = new Indexer(
                 context,
                 log,
-                new Indexer.Targets(indexes.all(), machine, offsets, appender, housekeeping::deleteBelow));
+                new Indexer.Targets(indexes.all(), machine, offsets, appender, housekeeping.deleter()::deleteBelow));
         writer = new MessageWriter(
                 context,
                 appender,
-                new SendCapacity(pending, indexer::isOverrun, housekeeping::rejection, node.meter()),
+                new SendCapacity(pending, indexer::isOverrun, housekeeping.disk()::rejection, node.meter()),
                 offsets);
         checkpointer = new Checkpointer(
-                context, new Checkpointer.Sources(checkpoints, queues, machine, appender, indexer, housekeeping));
+                context,
+                new Checkpointer.Sources(checkpoints, queues, machine, appender, indexer, housekeeping.deleter()));
         topics = new TopicRetention(
                 context,
                 cluster,
@@ -270,7 +271,7 @@ public final class ShardFixture {
                 cluster,
                 () -> knowsSettings);
         var archiver = new Archiver(context, archiving);
-        housekeeping.beforeLogBegins(topics::logBegins);
+        housekeeping.retention().beforeLogBegins(topics::logBegins);
         housekeeping.everySecond(topics::everySecond);
         housekeeping.everySecond(archiver::everySecond);
         housekeeping.everySecond(checkpointer::tick);

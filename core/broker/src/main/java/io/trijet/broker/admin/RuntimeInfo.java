@@ -9,7 +9,7 @@ import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.Appender;
 import io.trijet.shard.append.PendingAppends;
 import io.trijet.shard.leader.ShardLeadership;
-import io.trijet.shard.log.Housekeeping;
+import io.trijet.shard.log.DiskMonitor;
 import io.trijet.shard.log.StoreTimes;
 import io.trijet.shard.request.RequestSteps;
 import io.trijet.shard.statistics.DayTotals;
@@ -62,7 +62,7 @@ public final class RuntimeInfo {
     public record Sources(
             Log log,
             ConsumeQueues queues,
-            Housekeeping housekeeping,
+            DiskMonitor disk,
             Replication replication,
             ShardLeadership leadership,
             Appender appender,
@@ -147,15 +147,15 @@ public final class RuntimeInfo {
 
     private void log(Map<String, String> table) {
         var log = sources.log;
-        var disk = String.format(Locale.ROOT, "%.4f", sources.housekeeping.diskUsed());
+        var used = String.format(Locale.ROOT, "%.4f", sources.disk.usedFraction());
         table.put("commitLogMinOffset", Long.toString(log.startPosition()));
         table.put("commitLogMaxOffset", Long.toString(log.end()));
-        table.put("commitLogDiskRatio", disk);
-        table.put("consumeQueueDiskRatio", disk);
+        table.put("commitLogDiskRatio", used);
+        table.put("consumeQueueDiskRatio", used);
         table.put(
                 "commitLogDirCapacity",
-                "Total : " + gibibytes(sources.housekeeping.diskBytes()) + ", Free : "
-                        + gibibytes(sources.housekeeping.diskFreeBytes()) + ".");
+                "Total : " + gibibytes(sources.disk.totalBytes()) + ", Free : " + gibibytes(sources.disk.freeBytes())
+                        + ".");
         table.put("dispatchBehindBytes", Long.toString(sources.replication.safeEnd() - sources.queues.position()));
         table.put("remainHowManyDataToFlush", Long.toString(log.end() - log.persistedEnd()) + " B");
     }

@@ -15,7 +15,7 @@ import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.append.PendingAppends;
 import io.trijet.shard.feature.Feature;
 import io.trijet.shard.leader.ShardLeadership;
-import io.trijet.shard.log.Housekeeping;
+import io.trijet.shard.log.DiskMonitor;
 import io.trijet.shard.state.Catalog;
 import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateMachine;
@@ -50,7 +50,7 @@ public final class ExpirySweep implements Feature {
     public record Parts(
             ShardLeadership leadership,
             PendingAppends pending,
-            Housekeeping housekeeping,
+            DiskMonitor disk,
             StateMachine machine,
             Supplier<? extends Catalog> catalog,
             ConsumeQueues queues,
@@ -88,7 +88,7 @@ public final class ExpirySweep implements Feature {
     @Override
     public void everySecond() {
         boolean leads = parts.leadership.isHere() && parts.leadership.isTermSafe();
-        if (!leads || !drops.isEnabled() || parts.housekeeping.noRoom().isPresent()) return;
+        if (!leads || !drops.isEnabled() || parts.disk.noRoom().isPresent()) return;
         if (!hasNext() && ++idleSeconds >= SECONDS_BETWEEN_ROUNDS) {
             idleSeconds = 0;
             groups = parts.catalog.get().groups().iterator();

@@ -5,7 +5,7 @@ import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.append.PendingAppends;
 import io.trijet.shard.leader.ShardLeadership;
-import io.trijet.shard.log.Housekeeping;
+import io.trijet.shard.log.DiskMonitor;
 import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.shard.state.StateSizes;
@@ -15,7 +15,7 @@ import io.trijet.shard.state.StateSizes;
 public record UnowedLog(
         ShardLeadership leadership,
         PendingAppends pending,
-        Housekeeping housekeeping,
+        DiskMonitor disk,
         StateMachine machine,
         FeatureLevel level) {
     public boolean isEnabled() {
@@ -28,7 +28,7 @@ public record UnowedLog(
                 && leadership.isHere()
                 && leadership.isTermSafe()
                 && pending.hasRoom(0)
-                && housekeeping.noRoom().isEmpty();
+                && disk.noRoom().isEmpty();
     }
 
     /// Returns whether the replicas have memory for one more entry of the group.

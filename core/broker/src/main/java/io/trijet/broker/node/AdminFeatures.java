@@ -109,7 +109,7 @@ final class AdminFeatures {
                 new RuntimeInfo.Sources(
                         storage.log(),
                         storage.queues(),
-                        storage.housekeeping(),
+                        storage.disk(),
                         services.replication(),
                         services.leadership(),
                         writing.appender(),

@@ -250,7 +250,7 @@ final class ConsumerFeatures {
         var parts = new ExpirySweep.Parts(
                 services.leadership(),
                 services.writing().pending(),
-                services.storage().housekeeping(),
+                services.storage().disk(),
                 services.state().machine(),
                 services.state().catalog(),
                 services.storage().queues(),
@@ -264,7 +264,7 @@ final class ConsumerFeatures {
         return new UnowedLog(
                 services.leadership(),
                 services.writing().pending(),
-                services.storage().housekeeping(),
+                services.storage().disk(),
                 services.state().machine(),
                 services.node().cluster().level());
     }

@@ -69,7 +69,7 @@ final class ControllerAssembly {
                 new ReplicaRepair(context, members, node.detector(), leadership::isHere, nodes::givenUp),
                 new NodeRemovals(context, members, nodes::isFulfilled, leadership::isHere),
                 new ZoneListing(context, members, node.site(), leadsSettledNodes),
-                new DiskExchange(context, services.storage().housekeeping(), cluster.disks()),
+                new DiskExchange(context, services.storage().disk(), cluster.disks()),
                 new DiskBalance(context, members, cluster.disks(), nodes::isFulfilled, leadership::isHere),
                 new ShardGrowth(context, members, routes.foreign()::names, leadsSettledNodes),
                 new NewShards(context, members, node.detector(), routes.leaders(), machine, leadership::isHere),

@@ -52,7 +52,7 @@ final class DerivedState {
 
     /// Discards everything derived from the log at or above `position`. Must be followed by `rewind` or `rebuild`.
     void truncate(long position) {
-        parts.services().storage().housekeeping().truncated(position);
+        parts.services().storage().housekeeping().deleter().truncated(position);
         blockOrStop(() -> {
             parts.checkpoints().truncateAfter(position);
             parts.indexes().truncateAfter(position);
@@ -62,7 +62,7 @@ final class DerivedState {
 
     /// Removes the index entries below `position`, after a repair has deleted the damaged start of the log.
     void deleteBelow(long position) {
-        parts.services().storage().housekeeping().forgetCopies();
+        parts.services().storage().housekeeping().deleter().forgetCopies();
         blockOrStop(() -> parts.indexes().deleteBelow(position));
     }
 
@@ -91,7 +91,7 @@ final class DerivedState {
     /// Clears all derived state when the log restarts at `position` for a snapshot install. No checkpoint is taken
     /// until `restore`.
     void clear(long position) {
-        parts.services().storage().housekeeping().awaitState();
+        parts.services().storage().housekeeping().deleter().awaitState();
         blockOrStop(() -> {
             parts.indexes().restart(position, emptySnapshot());
             parts.checkpoints().clear();
@@ -125,7 +125,7 @@ final class DerivedState {
     void restore(long position, MemorySegment state) {
         long start = Math.min(position, log.startPosition());
         var snapshot = (loading == null ? machine.load(state) : loading).readAll();
-        parts.services().storage().housekeeping().forgetCopies();
+        parts.services().storage().housekeeping().deleter().forgetCopies();
         blockOrStop(() -> {
             parts.indexes().restart(start, snapshot);
             parts.checkpoints().replaceAll(position, state);
@@ -145,7 +145,7 @@ final class DerivedState {
         loading = null;
         machine.restart(position, snapshot.state());
         parts.services().writing().appender().sawTimestamp(snapshot.newestTimestamp());
-        parts.services().storage().housekeeping().begin(position, snapshot.logStart());
+        parts.services().storage().housekeeping().deleter().begin(position, snapshot.logStart());
         parts.checkpointer().reset();
         resumeIndexing(position);
     }

@@ -110,9 +110,8 @@ final class Features {
     private static List<Feature> ofTransactions(ShardServices services) {
         var storage = services.storage();
         var node = services.node();
-        var writer = services.writing()
-                .messages()
-                .withDiskCheck(services.context(), storage.housekeeping()::transactionRejection);
+        var writer =
+                services.writing().messages().withDiskCheck(services.context(), storage.disk()::transactionRejection);
         return Transactions.of(
                 services.context(),
                 new Transactions.Parts(
@@ -143,7 +142,7 @@ final class Features {
                 services.writing().pending(),
                 services.leadership(),
                 services.state().topics(),
-                storage.housekeeping().delayed());
+                storage.disk().delayed());
         var delivery = new TimerDelivery(
                 context,
                 storage.timers(),
@@ -153,7 +152,9 @@ final class Features {
                 () -> context.isFirst() || services.node().cluster().knowsSettings());
         storage.arrivals().listen(delivery::arrived);
         var cluster = services.node().cluster();
-        storage.housekeeping().deleteOnlyIf(position -> cluster.knowsSettings() && delivery.isClearBelow(position));
+        storage.housekeeping()
+                .retention()
+                .deleteOnlyIf(position -> cluster.knowsSettings() && delivery.isClearBelow(position));
         return List.of(delivery, new RecallHandler(context, storage.timers(), storage.keys(), log));
     }
 
@@ -164,7 +165,7 @@ final class Features {
                 services.context(),
                 new SendHandler.Parts(
                         services.leadership(),
-                        storage.housekeeping(),
+                        storage.disk(),
                         storage.transactions(),
                         storage.timers(),
                         services.state().topics(),

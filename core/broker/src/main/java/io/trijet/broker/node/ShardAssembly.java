@@ -241,8 +241,9 @@ final class ShardAssembly {
         var indexer = new Indexer(
                 context,
                 log,
-                new Indexer.Targets(indexes.all(), machine, nextOffsets, appender, housekeeping::deleteBelow));
-        var capacity = new SendCapacity(pending, indexer::isOverrun, housekeeping::rejection, context.meter());
+                new Indexer.Targets(
+                        indexes.all(), machine, nextOffsets, appender, housekeeping.deleter()::deleteBelow));
+        var capacity = new SendCapacity(pending, indexer::isOverrun, housekeeping.disk()::rejection, context.meter());
         var writing = new ShardWriting(appender, pending, new MessageWriter(context, appender, capacity, nextOffsets));
         var storage = new ShardStorage(
                 log,
@@ -259,7 +260,8 @@ final class ShardAssembly {
                 new TopicMessageSizes(context, log, queues),
                 stored.arrivals(),
                 housekeeping,
-                stored.kept());
+                stored.kept(),
+                indexer::isOverrun);
         var leadership = new ShardLeadership(context, appender, replication, log, indexes.all()::position);
         var services = new ShardServices(
                 node,
@@ -301,7 +303,7 @@ final class ShardAssembly {
         var checkpointer = new Checkpointer(
                 context,
                 new Checkpointer.Sources(
-                        checkpoints, stored.indexes().queues(), machine, appender, indexer, housekeeping));
+                        checkpoints, stored.indexes().queues(), machine, appender, indexer, housekeeping.deleter()));
         var cluster = services.node().cluster();
         var retention = new TopicRetention(
                 context,
@@ -337,11 +339,11 @@ final class ShardAssembly {
                         stored.keeper(),
                         services.storage().sizes(),
                         retention::firstKeptOffsets));
-        var deletions =
-                new DeletionCount(context, cluster.retention(), stored.log(), housekeeping.delayed(), retention);
+        var deletions = new DeletionCount(
+                context, cluster.retention(), stored.log(), housekeeping.disk().delayed(), retention);
         cluster.retention().forecasts().register(context.name(), deletions);
-        housekeeping.estimateReclaimable(reclaimable::bytesBelow);
-        housekeeping.beforeLogBegins(retention::logBegins);
+        housekeeping.disk().estimateReclaimable(reclaimable::bytesBelow);
+        housekeeping.retention().beforeLogBegins(retention::logBegins);
         housekeeping.everySecond(retention::everySecond);
         housekeeping.everySecond(archiver::everySecond);
         housekeeping.everySecond(services.storage().sizes()::everySecond);

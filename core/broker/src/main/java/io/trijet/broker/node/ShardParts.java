@@ -48,7 +48,6 @@ record ShardParts(
     void close() {
         services.context().lane().close();
         services.traffic().close();
-        services.storage().housekeeping().stop();
         services.replication().close();
         indexes.close();
         services.storage().log().close();

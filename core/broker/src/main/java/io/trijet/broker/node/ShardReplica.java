@@ -267,7 +267,7 @@ final class ShardReplica implements Replication.Listener {
 
     @Override
     public boolean startAdvanced(long position) {
-        if (services.storage().housekeeping().needed() < position) return false;
+        if (services.storage().housekeeping().deleter().needed() < position) return false;
         derived.deleteBelow(position);
         return true;
     }

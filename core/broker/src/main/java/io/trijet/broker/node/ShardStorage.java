@@ -4,6 +4,7 @@ package io.trijet.broker.node;
 import io.trijet.shard.account.OwedTopics;
 import io.trijet.shard.account.ShardAccounts;
 import io.trijet.shard.index.MessageArrivals;
+import io.trijet.shard.log.DiskMonitor;
 import io.trijet.shard.log.Housekeeping;
 import io.trijet.shard.log.StoreTimes;
 import io.trijet.shard.log.TopicMessageSizes;
@@ -15,6 +16,7 @@ import io.trijet.storage.Log;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.KeyIndex;
 import io.trijet.storage.kept.KeptExchange;
+import java.util.function.BooleanSupplier;
 
 /// A shard's log, the indexes built from it, and the components that look up messages in them.
 ///
@@ -31,7 +33,12 @@ record ShardStorage(
         TopicMessageSizes sizes,
         MessageArrivals arrivals,
         Housekeeping housekeeping,
-        KeptExchange kept) {
+        KeptExchange kept,
+        BooleanSupplier isIndexOverrun) {
+    DiskMonitor disk() {
+        return housekeeping.disk();
+    }
+
     /// Returns the consumer groups' counts of outstanding and dropped messages, computed from `state` and the
     /// current indexes.
     ShardAccounts accounts(BrokerState state, OwedTopics owed) {

@@ -38,7 +38,7 @@ record StartFeatures(GroupStarts stored, PolicyLookups lookups, InferredStarts i
                 services.leadership(),
                 services.writing().appender(),
                 services.writing().pending(),
-                services.storage().housekeeping(),
+                services.storage().disk(),
                 services.state().machine(),
                 services.state().catalog(),
                 services.state().topics(),

@@ -49,7 +49,7 @@ final class ViewPublisher {
         var status = new ShardStatus(
                 probe.view(),
                 serving.getAsBoolean(),
-                services.storage().housekeeping().diskUsed(),
+                services.storage().disk().usedFraction(),
                 builder.clients(),
                 builder.counters());
         long waiting = services.writing().pending().count();
@@ -59,7 +59,7 @@ final class ViewPublisher {
         var cluster = services.node().cluster();
         int number = services.context().number();
         cluster.nodes().report(number, status.shard().replication());
-        cluster.disks().stores(number, services.storage().housekeeping().storedBytes());
+        cluster.disks().stores(number, services.storage().disk().storedBytes());
         latest = status;
         return status;
     }
@@ -73,10 +73,12 @@ final class ViewPublisher {
         var storage = services.storage();
         var found = new ArrayList<>(Rejection.of(
                 storage.log(),
-                storage.housekeeping(),
+                storage.disk(),
                 storage.transactions(),
                 storage.timers(),
                 services.context().config().limits().count(Limit.MAX_DELAYED_MESSAGES)));
+        if (services.leadership().isHere() && storage.isIndexOverrun().getAsBoolean())
+            found.addFirst(Rejection.INDEX_OVERRUN);
         services.node()
                 .site()
                 .rejection(services.context()::hasReplicaOn)

@@ -28,7 +28,7 @@ import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.feature.Feature;
 import io.trijet.shard.index.IndexAdmission;
 import io.trijet.shard.leader.ShardLeadership;
-import io.trijet.shard.log.Housekeeping;
+import io.trijet.shard.log.DiskMonitor;
 import io.trijet.shard.message.MessageWriter;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
@@ -58,7 +58,7 @@ public final class SendHandler implements Feature {
     /// The shard components used to validate and count sends.
     public record Parts(
             ShardLeadership leadership,
-            Housekeeping housekeeping,
+            DiskMonitor disk,
             PendingTransactions transactions,
             Timers timers,
             BrokerTopics topics,
@@ -157,9 +157,9 @@ public final class SendHandler implements Feature {
         // The consumer repeats a failed request every few seconds, and each would store another copy.
         if (arrival.mustBeCommitted() && parts.leadership.lacksReplica())
             return "a retry cannot be stored while no slave is in sync; try again";
-        var full = parts.housekeeping.rejection(0);
+        var full = parts.disk.rejection(0);
         return full != null || !parts.site.needsTwoZones() || parts.leadership.waivesZones()
-                ? full
+                ? (full == null ? null : full.remark())
                 : parts.site.rejection(context::hasReplicaOn).orElse(null);
     }
 
@@ -247,9 +247,9 @@ public final class SendHandler implements Feature {
         }
         // Retries are exempt: a rejected retry would stay with its consumer and block the queue.
         if (accept.schedule().isPresent() && !Names.isRetryTopic(arrival.send.topic())) {
-            var full = parts.housekeeping.delayed().rejection();
+            var full = parts.disk.delayed().rejection();
             if (full.isPresent()) {
-                reject(arrival, ResponseCode.SYSTEM_ERROR, full.get(), RejectedSends.Reason.DELAYED);
+                reject(arrival, full.get().code(), String.valueOf(full.get().remark()), RejectedSends.Reason.DELAYED);
                 return;
             }
         }

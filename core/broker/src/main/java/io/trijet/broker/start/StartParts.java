@@ -8,7 +8,7 @@ import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.append.Appender;
 import io.trijet.shard.append.PendingAppends;
 import io.trijet.shard.leader.ShardLeadership;
-import io.trijet.shard.log.Housekeeping;
+import io.trijet.shard.log.DiskMonitor;
 import io.trijet.shard.state.Catalog;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.shard.topic.BrokerTopics;
@@ -20,7 +20,7 @@ public record StartParts(
         ShardLeadership leadership,
         Appender appender,
         PendingAppends pending,
-        Housekeeping housekeeping,
+        DiskMonitor disk,
         StateMachine machine,
         Supplier<? extends Catalog> catalog,
         BrokerTopics topics,
@@ -39,6 +39,6 @@ public record StartParts(
                 && leadership.isHere()
                 && leadership.isTermSafe()
                 && pending.hasRoom(0)
-                && housekeeping.noRoom().isEmpty();
+                && disk.noRoom().isEmpty();
     }
 }

@@ -4,6 +4,8 @@ package io.trijet.cluster.retention;
 import io.trijet.cluster.config.NodeConfig;
 import io.trijet.cluster.retention.DiskPressureRule.Pressure;
 import io.trijet.environment.NodeId;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -46,14 +48,16 @@ public final class ClusterDisks {
         maxDelayedPermille.set(shard, (int) (max * 1000));
     }
 
-    /// Returns the reason to reject new delayed messages, or empty if there is space for them. Pending delayed
+    /// Returns the rejection of new delayed messages, or empty if there is space for them. Pending delayed
     /// messages cannot be deleted to free space, so their share of a nearly full disk is limited. The limit is half
     /// the gap between the disk thresholds for early deletion and for rejecting sends.
-    public Optional<String> delayedRejection() {
+    public Optional<Response> delayedRejection() {
         var limits = config.settings().retention();
         if (usedPermille < 10 * limits.earlyPercent()) return Optional.empty();
         return delayedCause()
-                .map(cause -> "the disk of node " + config.self() + " is " + usedPermille / 10 + " % full; " + cause);
+                .map(cause -> Response.reject(
+                        ResponseCode.SYSTEM_ERROR,
+                        "the disk of node " + config.self() + " is " + usedPermille / 10 + " % full; " + cause));
     }
 
     /// Returns an explanation and a remedy if pending delayed messages exceed their share of the disk; otherwise
@@ -114,13 +118,16 @@ public final class ClusterDisks {
                 .toList();
     }
 
-    /// Returns the reason for a Raft leader to reject sends if every majority includes a full follower; otherwise
+    /// Returns a Raft leader's rejection of sends if every majority includes a full follower; otherwise
     /// empty. Those followers need their remaining space to commit the record that deletes the log.
-    public Optional<String> followersRejection(Collection<NodeId> voters) {
+    public Optional<Response> followersRejection(Collection<NodeId> voters) {
         var full = fullPeers(voters);
         if (!config.electsLeaders() || full.isEmpty() || 2 * full.size() < voters.size()) return Optional.empty();
-        return Optional.of("the disks of the nodes " + full + " are full, so nothing can be stored;"
-                + " free up space outside their data directories, or lower retention, which deletes older messages");
+        return Optional.of(
+                Response.reject(
+                        ResponseCode.SERVICE_NOT_AVAILABLE,
+                        "the disks of the nodes " + full + " are full, so nothing can be stored;"
+                                + " free up space outside their data directories, or lower retention, which deletes older messages"));
     }
 
     private Pressure pressure(NodeId node, int shard) {

@@ -6,7 +6,7 @@ import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.feature.Feature;
-import io.trijet.shard.log.Housekeeping;
+import io.trijet.shard.log.DiskMonitor;
 import java.lang.foreign.MemorySegment;
 
 /// Sends this node's disk report to every other node once a second, and receives theirs. Owned by the first shard's
@@ -19,13 +19,13 @@ public final class DiskExchange implements Feature {
     private static final String CHANNEL = "cluster disks";
 
     private final ShardContext context;
-    private final Housekeeping housekeeping;
+    private final DiskMonitor disk;
     private final DiskReports reports;
     private final Network network;
 
-    public DiskExchange(ShardContext context, Housekeeping housekeeping, DiskReports reports) {
+    public DiskExchange(ShardContext context, DiskMonitor disk, DiskReports reports) {
         this.context = context;
-        this.housekeeping = housekeeping;
+        this.disk = disk;
         this.reports = reports;
         network = context.environment().network();
     }
@@ -38,9 +38,9 @@ public final class DiskExchange implements Feature {
     @Override
     public void everySecond() {
         var config = context.config();
-        long total = housekeeping.diskBytes();
+        long total = disk.totalBytes();
         if (total <= 0) return;
-        var own = DiskReport.of(total, housekeeping.diskFreeBytes(), reports.ownBytes());
+        var own = DiskReport.of(total, disk.freeBytes(), reports.ownBytes());
         reports.report(config.self(), own);
         if (config.nodes().list().isAsFormed()) return;
         var bytes = own.encode();

@@ -49,7 +49,7 @@ public final class Checkpointer {
             StateMachine machine,
             Appender appender,
             Indexer indexer,
-            Housekeeping housekeeping) {}
+            LogDeleter deleter) {}
 
     public Checkpointer(ShardContext context, Sources sources) {
         pieceBytes = context.tuned(PIECE_BYTES);
@@ -62,7 +62,7 @@ public final class Checkpointer {
     public void tick() {
         if (writing != null || isPaused || !sources.indexer.isCaughtUp()) return;
         // Only two checkpoints are kept, and a power failure invalidates any beyond the fsynced log.
-        if (lastPosition > sources.housekeeping.persistedEnd()) return;
+        if (lastPosition > sources.deleter.persistedEnd()) return;
         long position = sources.indexer.position();
         // After startup, the state may be ahead of the queues.
         if (sources.machine.safeStateEnd() > position) return;
@@ -92,7 +92,7 @@ public final class Checkpointer {
         var writer = new SnapshotWriter(
                 sources.machine.safeState(),
                 sources.appender.newestTimestamp(),
-                sources.housekeeping.wantedStart(),
+                sources.deleter.wantedStart(),
                 sources.queues.allRanges(),
                 context.tuned(FIRST_BYTES));
         writing = writer;

@@ -3,6 +3,8 @@ package io.trijet.shard.log;
 
 import io.trijet.cluster.config.Limit;
 import io.trijet.cluster.retention.ClusterRetention;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.name.Names;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.timer.TimerTally;
@@ -54,13 +56,15 @@ public final class DelayedSpace {
         oldestOther = new OldestMessage(queues, topic -> !WaitingMessage.isTopic(topic));
     }
 
-    /// Returns the reason to reject a producer's delayed message, or empty if there is space for it.
-    public Optional<String> rejection() {
+    /// Returns the rejection of a producer's delayed message, or empty if there is space for it.
+    public Optional<Response> rejection() {
         long max = context.config().limits().get(Limit.MAX_DELAYED_BYTES);
         long bytes = tally.counted().bytes();
         if (bytes < max) return cluster.disks().delayedRejection();
-        return Optional.of("pending delayed messages take " + bytes + " bytes: max-delayed-bytes = " + max
-                + "; raise it, or wait until some are delivered");
+        return Optional.of(Response.reject(
+                ResponseCode.SYSTEM_ERROR,
+                "pending delayed messages take " + bytes + " bytes: max-delayed-bytes = " + max
+                        + "; raise it, or wait until some are delivered"));
     }
 
     /// Returns whether due messages may be delivered although the disk is too full for sends; see

@@ -41,7 +41,7 @@ public final class MessageWriter {
     }
 
     /// Returns a writer to the same log that checks for disk space with `diskRejection`; see `SendCapacity`.
-    public MessageWriter withDiskCheck(ShardContext context, LongFunction<@Nullable String> diskRejection) {
+    public MessageWriter withDiskCheck(ShardContext context, LongFunction<@Nullable Response> diskRejection) {
         var capacity = new SendCapacity(room.pending(), room.isIndexOverrun(), diskRejection, room.meter());
         return new MessageWriter(context, appender, capacity, nextOffsets);
     }

@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 /// Checks capacity for one more message: limits how many wait to be committed or indexed, and checks that the disk has
 /// space.
 ///
-/// Owned by the shard's lane. `diskRejection` takes a number of bytes and returns why the disk cannot accept them; null
-/// if it can.
+/// Owned by the shard's lane. `diskRejection` takes a number of bytes and returns the error response if the disk
+/// cannot accept them, otherwise null.
 public record SendCapacity(
         PendingAppends pending,
         BooleanSupplier isIndexOverrun,
-        LongFunction<@Nullable String> diskRejection,
+        LongFunction<@Nullable Response> diskRejection,
         Meter meter) {
     private static final String UNACKNOWLEDGED = "too many sends are waiting for acknowledgement";
 
@@ -26,23 +26,18 @@ public record SendCapacity(
     @Nullable
     Response rejection(int bytes) {
         if (isIndexOverrun.getAsBoolean()) return busy("too many messages are waiting to be indexed");
-        return pending.hasRoom(bytes) ? rejectionByDisk(bytes) : busy(UNACKNOWLEDGED);
+        return pending.hasRoom(bytes) ? diskRejection.apply(bytes) : busy(UNACKNOWLEDGED);
     }
 
     /// Returns the error response if there is no capacity for one of the broker's own small records, otherwise
     /// null. These records may exceed the normal limit on pending appends.
     @Nullable
     Response rejectionWithReserve(int bytes) {
-        return pending.hasReserve() ? rejectionByDisk(bytes) : busy(UNACKNOWLEDGED);
+        return pending.hasReserve() ? diskRejection.apply(bytes) : busy(UNACKNOWLEDGED);
     }
 
     private Response busy(String why) {
         meter.add(BrokerMetric.SENDS_BUSY, 1);
         return Response.reject(ResponseCode.SYSTEM_BUSY, "[OVERLOAD] " + why + "; try again");
-    }
-
-    private @Nullable Response rejectionByDisk(int bytes) {
-        var why = diskRejection.apply(bytes);
-        return why == null ? null : Response.reject(ResponseCode.SERVICE_NOT_AVAILABLE, why);
     }
 }

@@ -46,7 +46,7 @@ final class HousekeepingTest {
 
         assertThat(startAfter(Duration.ofMinutes(2))).isEqualTo(2 * SEGMENT);
         assertThat(shard.minOffset("logs")).isEqualTo(6);
-        assertThat(shard.housekeeping.wantedStart()).isEqualTo(2 * SEGMENT);
+        assertThat(shard.housekeeping.deleter().wantedStart()).isEqualTo(2 * SEGMENT);
 
         long end = shard.log.end();
         shard.runSeconds(3);
@@ -72,11 +72,11 @@ final class HousekeepingTest {
         shard.runSeconds(3);
         var cache = coolIndexedLog();
         cache.coldReadTakes(Duration.ofSeconds(4).toNanos());
-        shard.housekeeping.deleteBelow(2 * SEGMENT);
+        shard.housekeeping.deleter().deleteBelow(2 * SEGMENT);
         shard.runSeconds(2);
         assertThat(cache.loadCount()).isEqualTo(1);
 
-        shard.on(() -> shard.housekeeping.truncated(SEGMENT));
+        shard.on(() -> shard.housekeeping.deleter().truncated(SEGMENT));
         shard.runSeconds(30);
 
         assertThat(shard.log.startPosition()).isZero();
@@ -113,18 +113,18 @@ final class HousekeepingTest {
 
     @Test
     void nothing_is_deleted_while_a_feature_objects() {
-        shard.housekeeping.deleteOnlyIf(_ -> false);
+        shard.housekeeping.retention().deleteOnlyIf(_ -> false);
         shard.startHousekeeping();
         assertThat(startAfter(BEYOND_RETENTION)).isZero();
 
-        shard.housekeeping.deleteOnlyIf(_ -> true);
+        shard.housekeeping.retention().deleteOnlyIf(_ -> true);
         assertThat(startAfter(Duration.ZERO)).isEqualTo(2 * SEGMENT);
     }
 
     @Test
     void the_start_that_a_feature_prepares_for_does_not_move_meanwhile() {
         var asked = new TreeSet<Long>();
-        shard.housekeeping.deleteOnlyIf(position -> {
+        shard.housekeeping.retention().deleteOnlyIf(position -> {
             asked.add(position);
             return false;
         });
@@ -150,7 +150,7 @@ final class HousekeepingTest {
         var pair = ShardFixture.pair();
         var leader = pair.leader();
         var longer = leader.context.config().settings().with(Retention.Limits.DEFAULT);
-        leader.housekeeping.deleteOnlyIf(_ -> {
+        leader.housekeeping.retention().deleteOnlyIf(_ -> {
             leader.cluster.received(pair.follower().node.id(), TestReports.of(longer, ""));
             return true;
         });
@@ -181,7 +181,7 @@ final class HousekeepingTest {
 
     @Test
     void the_start_in_a_checkpoint_applies_only_once_the_indexes_have_reached_the_checkpoint() {
-        shard.housekeeping.begin(shard.log.end() + 1, SEGMENT);
+        shard.housekeeping.deleter().begin(shard.log.end() + 1, SEGMENT);
         shard.startHousekeeping();
         assertThat(startAfter(Duration.ZERO)).isZero();
 
@@ -191,27 +191,27 @@ final class HousekeepingTest {
 
     @Test
     void a_start_above_a_truncation_does_not_delete_the_records_that_follow() {
-        shard.housekeeping.deleteBelow(2 * SEGMENT);
-        shard.on(() -> shard.housekeeping.truncated(SEGMENT));
+        shard.housekeeping.deleter().deleteBelow(2 * SEGMENT);
+        shard.on(() -> shard.housekeeping.deleter().truncated(SEGMENT));
         shard.startHousekeeping();
         assertThat(startAfter(Duration.ZERO)).isZero();
     }
 
     @Test
     void the_start_of_a_replaced_state_no_longer_applies() {
-        shard.housekeeping.deleteBelow(2 * SEGMENT);
-        shard.housekeeping.begin(0, SEGMENT);
+        shard.housekeeping.deleter().deleteBelow(2 * SEGMENT);
+        shard.housekeeping.deleter().begin(0, SEGMENT);
         shard.startHousekeeping();
         assertThat(startAfter(Duration.ZERO)).isEqualTo(SEGMENT);
     }
 
     @Test
     void nothing_is_deleted_while_the_state_is_awaited_from_a_leader() {
-        shard.on(shard.housekeeping::awaitState);
+        shard.on(shard.housekeeping.deleter()::awaitState);
         shard.startHousekeeping();
         assertThat(startAfter(BEYOND_RETENTION)).isZero();
 
-        shard.on(shard.housekeeping::forgetCopies);
+        shard.on(shard.housekeeping.deleter()::forgetCopies);
         assertThat(startAfter(Duration.ZERO)).isEqualTo(2 * SEGMENT);
     }
 
@@ -219,27 +219,27 @@ final class HousekeepingTest {
     void a_tight_disk_costs_no_second_segment_while_the_first_is_being_unlinked() {
         var disk = shard.node.disk();
         disk.pageCache().coldReadTakes(Duration.ofMinutes(1).toNanos());
-        shard.housekeeping.estimateReclaimable(_ -> disk.totalBytes() / 2);
+        shard.housekeeping.disk().estimateReclaimable(_ -> disk.totalBytes() / 2);
         disk.limitFreeSpace(disk.totalBytes() / 10);
         shard.startHousekeeping();
 
         shard.runSeconds(20);
 
         assertThat(shard.log.startPosition()).isEqualTo(SEGMENT);
-        assertThat(shard.housekeeping.wantedStart()).isEqualTo(SEGMENT);
+        assertThat(shard.housekeeping.deleter().wantedStart()).isEqualTo(SEGMENT);
     }
 
     @Test
     void a_tight_disk_costs_one_segment_until_that_one_is_gone() {
         var disk = shard.node.disk();
-        shard.housekeeping.estimateReclaimable(_ -> disk.totalBytes() / 2);
-        shard.on(shard.housekeeping::awaitState);
+        shard.housekeeping.disk().estimateReclaimable(_ -> disk.totalBytes() / 2);
+        shard.on(shard.housekeeping.deleter()::awaitState);
         disk.limitFreeSpace(disk.totalBytes() / 10);
         shard.startHousekeeping();
         assertThat(startAfter(Duration.ZERO)).isZero();
 
         disk.restoreFreeSpace();
-        shard.on(shard.housekeeping::forgetCopies);
+        shard.on(shard.housekeeping.deleter()::forgetCopies);
         assertThat(startAfter(Duration.ZERO)).isEqualTo(SEGMENT);
     }
 }

@@ -34,7 +34,7 @@ final class TopicExpiryTest {
     }
 
     private long keptBytes() {
-        return shard.housekeeping.storedBytes() - (shard.log.end() - shard.log.startPosition());
+        return shard.housekeeping.disk().storedBytes() - (shard.log.end() - shard.log.startPosition());
     }
 
     @ParameterizedTest
