@@ -364,7 +364,7 @@ public final class ShardFixture {
         public void safe(long safeEnd) {
             appender.safe(safeEnd);
             machine.safe(safeEnd);
-            orFail(() -> indexer.safe(safeEnd));
+            indexer.safe(safeEnd);
         }
 
         @Override
@@ -373,8 +373,7 @@ public final class ShardFixture {
             machine.rewind();
             indexer.restart(indexer.position());
             safe(replication.safeEnd());
-            if (leadership instanceof Leadership.Leading(long term))
-                orFail(() -> indexer.readTail(() -> appender.open(term)));
+            if (leadership instanceof Leadership.Leading(long term)) indexer.readTail(() -> appender.open(term));
         }
 
         @Override

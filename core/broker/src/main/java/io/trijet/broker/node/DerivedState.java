@@ -156,6 +156,6 @@ final class DerivedState {
         machine.safe(safeEnd);
         parts.indexer().restart(position);
         parts.features().forEach(Feature::rebuilt);
-        parts.orStop(() -> parts.indexer().safe(safeEnd));
+        parts.indexer().safe(safeEnd);
     }
 }

@@ -257,7 +257,7 @@ final class ShardAssembly {
                         () -> config.settings().delays()),
                 finder,
                 new StoreTimes(queues, log, stored.archive()::newestMillis),
-                new TopicMessageSizes(context, log, queues),
+                new TopicMessageSizes(context, queues),
                 stored.arrivals(),
                 housekeeping,
                 stored.kept(),

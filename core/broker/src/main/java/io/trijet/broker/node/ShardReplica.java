@@ -137,7 +137,7 @@ final class ShardReplica implements Replication.Listener {
         });
         // By now, replication has repeated any event whose effect a crash may have left unsaved.
         if (!awaitsState) parts.orStop(derived::checkStart);
-        parts.orStop(parts.indexer()::mustCatchUp);
+        parts.indexer().mustCatchUp();
         started = true;
         if (!awaitsState) backlog.replayBegan();
         parts.indexer().whenWalked(this::indexed);
@@ -191,7 +191,7 @@ final class ShardReplica implements Replication.Listener {
     public void safe(long safeEnd) {
         appender.safe(safeEnd);
         machine.safe(safeEnd);
-        parts.orStop(() -> parts.indexer().safe(safeEnd));
+        parts.indexer().safe(safeEnd);
         indexed();
     }
 
@@ -322,7 +322,7 @@ final class ShardReplica implements Replication.Listener {
     private void leadOnceClockIsCompared(long term, int checksLeft) {
         var clock = services.node().clock();
         if (clock.isCompared() || checksLeft == 0) {
-            parts.orStop(() -> parts.indexer().readTail(() -> lead(term)));
+            parts.indexer().readTail(() -> lead(term));
             return;
         }
         clock.compare();

@@ -8,6 +8,7 @@ import io.trijet.cluster.retention.ComparedSetting;
 import io.trijet.cluster.retention.RetentionAgreement;
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
+import io.trijet.environment.Job;
 import io.trijet.environment.ObjectStorage;
 import io.trijet.environment.ReadPriority;
 import io.trijet.protocol.message.MessageCodec;
@@ -25,10 +26,10 @@ import io.trijet.storage.kept.KeptArchive;
 import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordReader;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
@@ -72,11 +73,12 @@ public final class Archiver {
     private final ObjectNames names;
     private final ObjectDeleter deleter;
     private final long logEndAtStart;
+    private final Job storing;
 
     /// The object name reserved for the next upload; empty if none is chosen.
     private Optional<Reservation> reservation = Optional.empty();
 
-    /// True while an upload waits for a cold read or is in flight, or its log record is pending.
+    /// True while an upload is in flight, or its log record is pending.
     private boolean isStoring;
 
     /// The archive's file count when it was last checked for expired and lost files. The next two fields hold its
@@ -111,6 +113,8 @@ public final class Archiver {
         randomness = context.environment().randomness();
         names = ObjectNames.of(context.config().clusterId(), context.name());
         deleter = new ObjectDeleter(context, sources.machine, names, this::graceMillis);
+        var name = "archiving the kept messages of " + context.name();
+        storing = Job.inEach(sources.leadership::termScope, name, ReadPriority.BACKGROUND, this::storeNext);
     }
 
     /// Returns how long an unused object is retained before it is deleted: the longest grace period configured on
@@ -130,15 +134,17 @@ public final class Archiver {
         if (isDue && knowsEarlierRecords()) sources.archive.reportLost(sources.queues.topicStarts());
         if (objects.isEmpty()) return;
         if (isDue) sources.archive.replaceNext();
-        boolean leads = sources.leadership.isHere()
-                && sources.leadership.isTermSafe()
-                && sources.level.current() >= FeatureLevel.ARCHIVE;
-        if (!leads) return;
-        // A replica with a different archive would delete its local copy of a file that it cannot read there.
-        if (sources.retention.agreement().hasOneArchive()) storeNext(objects.get());
+        if (!mayChangeArchive()) return;
+        storing.run();
         if (!isDue || !canRelease()) return;
         dropUnserved();
         deleter.deleteDue(objects.get(), reservation.map(Reservation::object));
+    }
+
+    private boolean mayChangeArchive() {
+        return sources.leadership.isHere()
+                && sources.leadership.isTermSafe()
+                && sources.level.current() >= FeatureLevel.ARCHIVE;
     }
 
     /// Returns true once the log that this process found is committed. The stored safe end lags behind the log, so an
@@ -170,29 +176,29 @@ public final class Archiver {
 
     // ---- storing
 
-    private void storeNext(ObjectStorage archive) {
-        if (isStoring || context.clock().nanos() - backoffUntilNanos < 0) return;
+    private Job.Next storeNext() throws IOException, ColdReadException {
+        if (!mayStore()) return Job.Next.DONE;
+        var state = sources.machine.state();
+        var archived = state.archived();
+        if (isFull(archived.size() + state.releasedObjects().size())) return Job.Next.DONE;
+        long maxBytes = context.config().limits().get(Limit.ARCHIVE_AFTER);
         try {
-            var state = sources.machine.state();
-            var archived = state.archived();
-            if (isFull(archived.size() + state.releasedObjects().size())) return;
-            long maxBytes = context.config().limits().get(Limit.ARCHIVE_AFTER);
             var next = CachedReads.attempt(() -> sources.archive.next(maxBytes, end(archived)));
             if (next.isEmpty()) reservation = Optional.empty();
-            else if (isReserved(next.get())) store(archive, next.get());
-            else next.get().content().close();
-        } catch (ColdReadException cold) {
-            isStoring = true;
-            cold.load(context.lane(), ReadPriority.BACKGROUND, () -> {
-                isStoring = false;
-                if (sources.log.isOpen()) everySecond();
-            });
+            else storeIfReserved(next.get());
         } catch (CorruptRecordException e) {
             // Retry later: the corrupt file will be fetched again from another member.
             backOff();
-        } catch (IOException e) {
-            throw new UncheckedIOException("kept messages of " + context.name(), e);
         }
+        return Job.Next.DONE;
+    }
+
+    private boolean mayStore() {
+        // A replica with a different archive would delete its local copy of a file that it cannot read there.
+        return mayChangeArchive()
+                && sources.retention.agreement().hasOneArchive()
+                && !isStoring
+                && context.clock().nanos() - backoffUntilNanos >= 0;
     }
 
     /// Returns true once the reservation of an object name for this file is committed. Reserves a name if there is
@@ -243,13 +249,16 @@ public final class Archiver {
         return newest;
     }
 
-    private void store(ObjectStorage archive, KeptArchive.Upload upload) throws IOException, ColdReadException {
+    /// Passes the file's content on to an upload, or closes it.
+    private void storeIfReserved(KeptArchive.Upload upload) throws IOException, ColdReadException {
+        var newestMillis = OptionalLong.empty();
         try {
-            store(archive, upload, CachedReads.attempt(() -> newestMillis(upload.lastRecord())));
-        } catch (CorruptRecordException | ColdReadException e) {
-            upload.content().close();
-            throw e;
+            if (isReserved(upload))
+                newestMillis = OptionalLong.of(CachedReads.attempt(() -> newestMillis(upload.lastRecord())));
+        } finally {
+            if (newestMillis.isEmpty()) upload.content().close();
         }
+        newestMillis.ifPresent(millis -> store(objects.orElseThrow(), upload, millis));
     }
 
     private void store(ObjectStorage archive, KeptArchive.Upload upload, long newestMillis) {

@@ -3,6 +3,7 @@ package io.trijet.shard.index;
 
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
+import io.trijet.environment.Job;
 import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
@@ -22,7 +23,6 @@ import io.trijet.storage.index.TimerIndex;
 import io.trijet.storage.index.TimerKey;
 import io.trijet.storage.record.RecordLayout;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -81,6 +81,7 @@ public final class TimerCounter {
     private final ShardContext context;
     private final Sources sources;
     private final TimerTally tally;
+    private final Job counting;
     /// The scan position of the current count; null once all timers have been visited.
     private @Nullable TimerCursor cursor;
     /// The timers that the scan skipped because their messages are corrupt. They are counted after the repair.
@@ -93,7 +94,6 @@ public final class TimerCounter {
     private final TreeSet<TimerKey> recalled = new TreeSet<>();
 
     private boolean isRepairCheckDue;
-    private boolean isStepDue;
 
     public TimerCounter(ShardContext context, Sources sources) {
         this.context = context;
@@ -102,6 +102,8 @@ public final class TimerCounter {
         tally = new TimerTally(
                 context.account(MemoryHolder.TIMER_COUNTS),
                 () -> heapBytes / context.config().shards().size());
+        counting = Job.in(context.lane(), "counting delayed messages", ReadPriority.BACKGROUND, this::step)
+                .readingAhead(() -> context.tuned(READ_AHEAD_BYTES));
         sources.index.whenReset(this::recount);
         recount();
     }
@@ -113,7 +115,7 @@ public final class TimerCounter {
     /// Starts counting the pending timers if a count is needed, or resumes a count that paused at corrupt messages.
     public void everySecond() {
         isRepairCheckDue = !corrupt.isEmpty();
-        if (!isStepDue) step();
+        counting.run();
     }
 
     void added(TimerKey timer, IndexedMessage message) {
@@ -135,13 +137,14 @@ public final class TimerCounter {
     }
 
     private void subtractRecalled(TimerKey timer) {
-        try {
-            subtract(timer, read(timer));
-        } catch (ColdReadException cold) {
-            recalled.add(timer);
-            if (recalled.size() > context.tuned(MAX_RECALLED)) recount();
-            if (!isStepDue) stepAfter(cold);
+        var entry = CachedReads.ifCached(() -> entryOf(timer));
+        if (entry.isPresent()) {
+            subtract(timer, entry.get());
+            return;
         }
+        recalled.add(timer);
+        if (recalled.size() > context.tuned(MAX_RECALLED)) recount();
+        counting.wake();
     }
 
     private void subtract(TimerKey timer, Optional<Entry> entry) {
@@ -186,24 +189,9 @@ public final class TimerCounter {
         tally.completeExcept(corrupt.size());
     }
 
-    private void step() {
-        isStepDue = false;
-        if (!sources.log.isOpen()) return;
-        try {
-            if (isRepairCheckDue) countRepaired();
-            isStepDue = countSome();
-            if (isStepDue) context.lane().yieldThen(this::step);
-        } catch (ColdReadException cold) {
-            var next = Stream.concat(recalled.stream(), unread.stream()).limit(context.tuned(PARALLEL_LOADS));
-            stepAfter(cold.including(next.skip(1), timer -> sources.finder.touch(recordOf(timer))));
-        } catch (IOException e) {
-            throw new UncheckedIOException("count of delayed messages", e);
-        }
-    }
-
-    private void stepAfter(ColdReadException cold) {
-        isStepDue = true;
-        cold.load(context.lane(), ReadPriority.BACKGROUND, context.tuned(READ_AHEAD_BYTES), this::step);
+    private Job.Next step() throws IOException, ColdReadException {
+        if (isRepairCheckDue) countRepaired();
+        return countSome() ? Job.Next.MORE : Job.Next.DONE;
     }
 
     private void countRepaired() throws ColdReadException {
@@ -255,8 +243,19 @@ public final class TimerCounter {
         return timer.position() - RecordLayout.HEADER_BYTES;
     }
 
+    /// Attempts to read a timer's message. A load also covers the messages that the next reads need.
     private Optional<Entry> read(TimerKey timer) throws ColdReadException {
-        return CachedReads.attempt(() -> sources.finder.bytesAt(recordOf(timer), timer.position()))
+        return CachedReads.attemptAhead(
+                () -> entryOf(timer),
+                () -> Stream.concat(recalled.stream(), unread.stream())
+                        .limit(context.tuned(PARALLEL_LOADS))
+                        .skip(1),
+                next -> sources.finder.touch(recordOf(next)));
+    }
+
+    private Optional<Entry> entryOf(TimerKey timer) {
+        return sources.finder
+                .bytesAt(recordOf(timer), timer.position())
                 .map(bytes -> MessageCodec.decode(bytes, 0))
                 .map(message ->
                         Entry.of(message.topic(), message.sysFlag(), message.storedBytes(), message.properties()));

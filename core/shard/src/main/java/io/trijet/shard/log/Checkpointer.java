@@ -3,6 +3,8 @@ package io.trijet.shard.log;
 
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.cluster.config.Limit;
+import io.trijet.environment.Job;
+import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.Appender;
@@ -34,11 +36,12 @@ public final class Checkpointer {
     private final ShardContext context;
     private final Sources sources;
     private final int pieceBytes;
+    private final Job writing;
     private long lastPosition;
     private long lastNanos;
 
-    /// The writer of the checkpoint in progress; null if there is none.
-    private @Nullable SnapshotWriter writing;
+    /// The checkpoint in progress; null if there is none.
+    private @Nullable Draft draft;
 
     private boolean isPaused;
 
@@ -51,16 +54,20 @@ public final class Checkpointer {
             Indexer indexer,
             LogDeleter deleter) {}
 
+    private record Draft(SnapshotWriter writer, Spool spool, long position) {}
+
     public Checkpointer(ShardContext context, Sources sources) {
         pieceBytes = context.tuned(PIECE_BYTES);
         this.context = context;
         this.sources = sources;
         this.lastNanos = context.clock().nanos();
+        writing = Job.in(context.lane(), "writing a checkpoint", ReadPriority.BACKGROUND, this::step);
+        context.lane().whenClosed(this::discardDraft);
     }
 
     /// Starts a checkpoint if one is due. Called periodically.
     public void tick() {
-        if (writing != null || isPaused || !sources.indexer.isCaughtUp()) return;
+        if (draft != null || isPaused || !sources.indexer.isCaughtUp()) return;
         // Only two checkpoints are kept, and a power failure invalidates any beyond the fsynced log.
         if (lastPosition > sources.deleter.persistedEnd()) return;
         long position = sources.indexer.position();
@@ -83,7 +90,7 @@ public final class Checkpointer {
 
     /// Discards any checkpoint in progress and resumes checkpointing. Called after the state was replaced.
     public void reset() {
-        writing = null;
+        discardDraft();
         isPaused = false;
         lastPosition = 0;
     }
@@ -95,22 +102,29 @@ public final class Checkpointer {
                 sources.deleter.wantedStart(),
                 sources.queues.allRanges(),
                 context.tuned(FIRST_BYTES));
-        writing = writer;
-        continueWriting(writer, sources.checkpoints.newSpool(), position);
+        draft = new Draft(writer, sources.checkpoints.newSpool(), position);
+        writing.run();
     }
 
-    private void continueWriting(SnapshotWriter writer, Spool spool, long position) {
+    private Job.Next step() throws IOException {
+        if (draft != null && writeSome(draft.writer, draft.spool, draft.position)) return Job.Next.MORE;
+        discardDraft();
+        return Job.Next.DONE;
+    }
+
+    private void discardDraft() {
+        var ended = draft;
+        if (ended == null) return;
+        draft = null;
         try {
-            if (writing == writer && !step(writer, spool, position)) writing = null;
-            if (writing == writer) context.lane().yieldThen(() -> continueWriting(writer, spool, position));
-            else spool.close();
+            ended.spool.close();
         } catch (IOException e) {
-            throw new UncheckedIOException("checkpoint at " + position, e);
+            throw new UncheckedIOException("checkpoint at " + ended.position, e);
         }
     }
 
     /// Writes the next part of the checkpoint. Returns false once it is saved or postponed.
-    private boolean step(SnapshotWriter writer, Spool spool, long position) throws IOException {
+    private boolean writeSome(SnapshotWriter writer, Spool spool, long position) throws IOException {
         boolean isWhole = false;
         for (int i = 0; i < context.tuned(STEP_ELEMENTS) && !isWhole && writer.bufferedBytes() < pieceBytes; i++)
             isWhole = writer.writeSome(1);

@@ -2,7 +2,7 @@
 package io.trijet.shard.log;
 
 import io.trijet.environment.ColdReadException;
-import io.trijet.environment.Lane;
+import io.trijet.environment.Job;
 import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.replication.ReplicationMode;
@@ -59,7 +59,6 @@ public final class Indexer {
     private final ShardContext context;
     private final Log log;
     private final LogWalker walker;
-    private final Lane lane;
     private final Targets targets;
     private final int firstStepBytes;
     private final int stepBytes;
@@ -68,6 +67,7 @@ public final class Indexer {
     private final boolean isRepairable;
     private final IndexedMessage message;
     private final LogWalker.Visitor indexIfPrepared = this::indexIfPrepared;
+    private final Job indexing;
     private long walked;
     private long stateEnd;
     private long safeEnd;
@@ -77,9 +77,16 @@ public final class Indexer {
     /// The progress of the replay after `restart`; null until it begins.
     private @Nullable StartupProgress replay;
 
-    private boolean stepPosted;
-    private boolean hasCaughtUp;
+    /// True until the step that the indexer runs without yielding has begun.
+    private boolean isFirstStep;
+
+    /// True while the indexes load the entries that the next record needs.
+    private boolean isPreparing;
+
+    /// True while the next record is corrupt.
     private boolean isBlocked;
+
+    private boolean hasCaughtUp;
     private boolean hasDeletedInStep;
     private Runnable whenWalked = () -> {};
 
@@ -91,9 +98,10 @@ public final class Indexer {
         this.log = log;
         this.isRepairable = context.config().mode() != ReplicationMode.SINGLE;
         this.walker = new LogWalker(log);
-        this.lane = context.lane();
         this.targets = targets;
         message = new IndexedMessage(context.tuning());
+        indexing = Job.in(context.lane(), "indexing the log of " + context.name(), ReadPriority.CLIENT, this::step)
+                .readingAhead(() -> Math.clamp(log.writtenEnd() - walked, 0, context.tuned(READ_AHEAD_BYTES)));
     }
 
     /// Returns the position below which all records are in every index and in the state.
@@ -126,9 +134,9 @@ public final class Indexer {
 
     /// Resets `hasCaughtUp` until indexing reaches the safe end (high watermark) again. Called once replication has
     /// started.
-    public void mustCatchUp() throws IOException {
+    public void mustCatchUp() {
         hasCaughtUp = false;
-        if (!stepPosted) step(firstStepBytes);
+        indexNow();
     }
 
     /// Resets the indexer after the state was loaded or rolled back. The state reflects the log up to
@@ -138,7 +146,7 @@ public final class Indexer {
         stateEnd = statePosition;
         walked = Math.min(statePosition, targets.indexes.position());
         walked = Math.max(walked, log.startPosition());
-        unblock();
+        isBlocked = false;
         safeEnd = walked;
         replay = null;
         hasCaughtUp = false;
@@ -150,18 +158,18 @@ public final class Indexer {
     }
 
     /// Advances the safe end (high watermark), and indexes the newly committed records.
-    public void safe(long newSafeEnd) throws IOException {
+    public void safe(long newSafeEnd) {
         safeEnd = newSafeEnd;
-        if (!stepPosted) step(firstStepBytes);
+        indexNow();
     }
 
     /// Scans the records between the safe end (high watermark) and the log end, then runs `whenRead`. Called when
     /// this node becomes the leader.
-    public void readTail(Runnable whenRead) throws IOException {
+    public void readTail(Runnable whenRead) {
         whenScanned = whenRead;
         scanned = -1;
         scanTo = log.end();
-        if (!stepPosted) step(firstStepBytes);
+        indexNow();
     }
 
     /// Cancels any tail scan and discards the next queue offsets. Called when leadership ends.
@@ -170,46 +178,52 @@ public final class Indexer {
         targets.nextOffsets.clear();
     }
 
-    /// Runs one indexing step. Does nothing if the log was closed after the step was scheduled.
-    private void step(int bytes) throws IOException {
-        if (!log.isOpen()) return;
+    /// Runs a step in this task, unless one is due anyway.
+    private void indexNow() {
+        if (indexing.isWaiting() || isSuspended()) return;
+        isFirstStep = !indexing.isActive();
+        indexing.run();
+    }
+
+    private boolean isSuspended() {
+        return isPreparing || isBlocked;
+    }
+
+    private Job.Next step() throws IOException, ColdReadException {
+        int bytes = isFirstStep ? firstStepBytes : stepBytes;
+        isFirstStep = false;
         try {
-            advance(bytes);
+            if (!isSuspended()) advance(bytes);
         } catch (CorruptRecordException e) {
             stopAt(e);
-        } catch (ColdReadException cold) {
-            stepPosted = true;
-            long aheadBytes = Math.clamp(log.writtenEnd() - walked, 0, context.tuned(READ_AHEAD_BYTES));
-            cold.load(lane, ReadPriority.CLIENT, aheadBytes, this::stepOrFail);
         }
+        return isSuspended() || isCaughtUp() ? Job.Next.DONE : Job.Next.MORE;
     }
 
     /// Suspends indexing at a corrupt record until it is repaired. Without another replica, stops the node: the
     /// corruption is noted on disk, and the next startup prints how to fix it.
     private void stopAt(CorruptRecordException damage) {
-        stepPosted = true;
+        isBlocked = true;
         log.suspect(damage.position());
-        if (isRepairable) isBlocked = true;
-        else
-            lane.post(() -> {
-                throw new UncheckedIOException("indexing stops", damage);
-            });
+        if (isRepairable) return;
+        context.lane().post(() -> {
+            throw new UncheckedIOException("indexing stops", damage);
+        });
     }
 
     /// Retries indexing at a corrupt record, which may have been repaired. Called periodically.
     public void tryAgain() {
         if (!isBlocked) return;
-        unblock();
-        stepOrFail();
+        isBlocked = false;
+        indexing.run();
     }
 
-    private void unblock() {
-        if (isBlocked) stepPosted = false;
-        isBlocked = false;
+    private void prepared() {
+        isPreparing = false;
+        indexing.run();
     }
 
     private void advance(int bytes) throws IOException, ColdReadException {
-        stepPosted = false;
         hasDeletedInStep = false;
         boolean isWalk = walked < safeEnd;
         if (isWalk) indexSome(bytes);
@@ -218,18 +232,6 @@ public final class Indexer {
         hasCaughtUp |= catchesUp;
         // Also notify on catching up, because there may never be anything else to scan.
         if (isWalk || catchesUp) whenWalked.run();
-        if (!stepPosted && (walked < safeEnd || whenScanned != null)) {
-            stepPosted = true;
-            lane.yieldThen(this::stepOrFail);
-        }
-    }
-
-    private void stepOrFail() {
-        try {
-            step(stepBytes);
-        } catch (IOException e) {
-            throw new UncheckedIOException("indexing at " + walked, e);
-        }
     }
 
     private void indexSome(int bytes) throws IOException, ColdReadException {
@@ -272,15 +274,15 @@ public final class Indexer {
     private boolean indexIfPrepared(RecordReader record) throws IOException {
         if (!admitToStep(record)) return false;
         boolean isPrepared = switch (record.kind()) {
-            case LOG_START -> targets.indexes.prepareLogStart(record.position(), this::stepOrFail);
+            case LOG_START -> targets.indexes.prepareLogStart(record.position(), this::prepared);
             case TOPIC_START ->
                 targets.indexes.prepareTopicStarts(
-                        LoggedStarts.decode(record.payload()), record.position(), this::stepOrFail);
+                        LoggedStarts.decode(record.payload()), record.position(), this::prepared);
             case STATE -> prepareTopicDeletions(record);
             case MESSAGES, TERM_OPENING, PADDING, VOTERS, CONFIGURATION -> true;
         };
         if (isPrepared) index(record);
-        else stepPosted = true;
+        else isPreparing = true;
         return isPrepared;
     }
 
@@ -290,7 +292,7 @@ public final class Indexer {
         if (topics.isEmpty()) return true;
         var starts = new TreeMap<String, Long>();
         for (var topic : topics) starts.put(topic, record.position());
-        return targets.indexes.prepareTopicStarts(starts, record.position(), this::stepOrFail);
+        return targets.indexes.prepareTopicStarts(starts, record.position(), this::prepared);
     }
 
     private void index(RecordReader record) throws IOException {

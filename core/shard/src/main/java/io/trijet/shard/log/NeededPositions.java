@@ -1,27 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.log;
 
-import io.trijet.environment.CachedReads;
-import io.trijet.environment.ColdReadException;
+import io.trijet.environment.Job;
 import io.trijet.environment.ReadPriority;
-import io.trijet.shard.ShardContext;
-import io.trijet.storage.Log;
+import io.trijet.environment.Scope;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.QueueEntry;
 import io.trijet.storage.index.QueueKey;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 
 /// Finds the log position of each queue's first needed message, for one deletion of the log.
 ///
 /// A cold index entry is loaded in the background. Its position is remembered, because the page may be evicted again
 /// before retention asks the next time. Owned by the shard's lane.
 final class NeededPositions {
-    private final ShardContext context;
-    private final Log log;
+    private final Supplier<Scope> term;
     private final ConsumeQueues queues;
     private final Map<QueueKey, Lookup> lookups = new HashMap<>();
 
@@ -34,9 +30,8 @@ final class NeededPositions {
         }
     }
 
-    NeededPositions(ShardContext context, Log log, ConsumeQueues queues) {
-        this.context = context;
-        this.log = log;
+    NeededPositions(Supplier<Scope> term, ConsumeQueues queues) {
+        this.term = term;
         this.queues = queues;
     }
 
@@ -53,16 +48,14 @@ final class NeededPositions {
     }
 
     private void read(QueueKey queue, Lookup lookup) {
-        try {
-            var entry = CachedReads.attempt(() -> queues.get(queue, lookup.queueOffset));
-            lookup.position = OptionalLong.of(entry.map(QueueEntry::record).orElse(0L));
-        } catch (ColdReadException cold) {
-            cold.load(context.lane(), ReadPriority.BACKGROUND, () -> {
-                if (log.isOpen() && lookups.get(queue) == lookup) read(queue, lookup);
-            });
-        } catch (IOException e) {
-            throw new UncheckedIOException("retention of queue " + queue, e);
-        }
+        Job.reading(
+                        term.get(),
+                        "retention of queue " + queue,
+                        ReadPriority.BACKGROUND,
+                        () -> queues.get(queue, lookup.queueOffset),
+                        entry -> lookup.position =
+                                OptionalLong.of(entry.map(QueueEntry::record).orElse(0L)))
+                .run();
     }
 
     /// Forgets the positions, once they are used or the log may have changed.

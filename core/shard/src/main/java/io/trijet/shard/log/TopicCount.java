@@ -69,29 +69,25 @@ final class TopicCount {
     boolean countSome(int maxMessages) throws IOException, ColdReadException {
         for (; !unopened.isEmpty(); unopened.remove()) CachedReads.attemptStep(() -> open(unopened.element()));
         for (int i = 0; i < maxMessages; i++) {
-            var cursor = cursors.poll();
+            var cursor = cursors.peek();
             if (cursor == null) return false;
             count(cursor);
         }
         return true;
     }
 
-    /// Counts the cursor's message and advances it. A corrupt entry ends the round, and is retried in the next one.
+    /// Counts the first cursor's message and advances it. A corrupt entry ends the round, and the next one retries it.
     private void count(QueueCursor cursor) throws IOException, ColdReadException {
         var entry = cursor.entry();
         try {
             CachedReads.attemptStep(cursor::advance);
-        } catch (ColdReadException cold) {
-            cursors.add(cursor);
-            throw cold;
         } catch (CorruptRecordException e) {
             size.add(entry.record(), entry.size());
-            next.put(cursor.queue(), cursor.offset());
-            cursors.forEach(other -> next.put(other.queue(), other.offset()));
+            cursors.forEach(each -> next.put(each.queue(), each.offset()));
             cursors.clear();
             throw e;
         }
         size.add(entry.record(), entry.size());
-        add(cursor);
+        add(cursors.remove());
     }
 }

@@ -3,15 +3,14 @@ package io.trijet.shard.log;
 
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
+import io.trijet.environment.Job;
 import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.shard.ShardContext;
-import io.trijet.storage.Log;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.index.QueueRange;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,22 +40,21 @@ public final class TopicMessageSizes {
     private record Sample(QueueKey queue, long queueOffset) {}
 
     private final ShardContext context;
-    private final Log log;
     private final ConsumeQueues queues;
+    private final Job sampling;
     private volatile Map<String, Integer> averages = Map.of();
     private volatile boolean isRequested;
     private long interestUntilNanos = Long.MIN_VALUE;
     private long nextRoundNanos = Long.MIN_VALUE;
-    private boolean isSampling;
     /// The queues that the current round has yet to sample.
     private SortedMap<QueueKey, QueueRange> left = Collections.emptySortedMap();
 
     private Map<String, Integer> found = new HashMap<>();
 
-    public TopicMessageSizes(ShardContext context, Log log, ConsumeQueues queues) {
+    public TopicMessageSizes(ShardContext context, ConsumeQueues queues) {
         this.context = context;
-        this.log = log;
         this.queues = queues;
+        sampling = Job.in(context.lane(), "sampling message sizes", ReadPriority.BACKGROUND, this::step);
     }
 
     /// Returns the average message size by topic. Thread-safe. The result is empty at first, because sampling
@@ -73,51 +71,39 @@ public final class TopicMessageSizes {
             isRequested = false;
             interestUntilNanos = now + INTEREST_NANOS;
         }
-        if (isSampling || now >= interestUntilNanos || now < nextRoundNanos) return;
-        isSampling = true;
+        if (sampling.isActive() || now >= interestUntilNanos || now < nextRoundNanos) return;
         left = queues.ranges();
-        step();
+        sampling.run();
     }
 
-    private void step() {
-        if (!log.isOpen()) return;
+    private Job.Next step() throws IOException, ColdReadException {
         long until = context.clock().nanos() + STEP_NANOS;
         for (int topics = 0;
                 topics < context.tuned(STEP_TOPICS) && context.clock().nanos() < until;
                 topics++) {
             if (left.isEmpty()) {
                 end();
-                return;
+                return Job.Next.DONE;
             }
             var topic = left.firstKey().topic();
-            try {
-                sampleTopic(topic, QueueKey.ofTopic(left, topic));
-            } catch (ColdReadException cold) {
-                cold.load(context.lane(), ReadPriority.BACKGROUND, this::step);
-                return;
-            }
+            sampleTopic(topic, QueueKey.ofTopic(left, topic));
             left = left.tailMap(new QueueKey(topic + '\0', Integer.MIN_VALUE));
         }
-        context.after(PAUSE_NANOS, this::step);
+        return new Job.Next.At(context.clock().nanos() + PAUSE_NANOS);
     }
 
     private void end() {
-        isSampling = false;
         nextRoundNanos = context.clock().nanos() + ROUND_INTERVAL_NANOS;
         averages = Collections.unmodifiableMap(found);
         found = new HashMap<>();
     }
 
-    private void sampleTopic(String topic, SortedMap<QueueKey, QueueRange> ranges) throws ColdReadException {
+    private void sampleTopic(String topic, SortedMap<QueueKey, QueueRange> ranges)
+            throws IOException, ColdReadException {
         var sizes = new IntSummaryStatistics();
-        try {
-            CachedReads.attemptEach(
-                    samples(ranges),
-                    sample -> queues.get(sample.queue, sample.queueOffset)
-                            .ifPresent(entry -> sizes.accept(entry.size())));
-        } catch (IOException e) {
-            throw new UncheckedIOException("sizes of messages in topic " + topic, e);
-        }
+        CachedReads.attemptEach(
+                samples(ranges),
+                sample -> queues.get(sample.queue, sample.queueOffset).ifPresent(entry -> sizes.accept(entry.size())));
         if (sizes.getCount() > 0) found.put(topic, (int) sizes.getAverage());
     }
 

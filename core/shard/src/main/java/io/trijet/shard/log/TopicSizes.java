@@ -2,19 +2,20 @@
 package io.trijet.shard.log;
 
 import io.trijet.environment.ColdReadException;
+import io.trijet.environment.Job;
 import io.trijet.environment.ReadPriority;
+import io.trijet.environment.Scope;
 import io.trijet.environment.Tunable;
 import io.trijet.shard.ShardContext;
-import io.trijet.storage.Log;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.record.CorruptRecordException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ObjLongConsumer;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,26 +36,25 @@ final class TopicSizes {
     private static final Tunable STEP_MESSAGES = new Tunable("TopicSizes.STEP_MESSAGES", 16_384, 16);
 
     private final ShardContext context;
-    private final Log log;
     private final ConsumeQueues queues;
     private final ToLongFunction<String> begins;
     private final Map<String, TopicCount> counts = new TreeMap<>();
     private final ArrayDeque<TopicCount> waiting = new ArrayDeque<>();
     private final int batchMessages;
     private final int stepMessages;
+    private final Job counting;
     /// The topic being counted; null between topics.
     private @Nullable TopicCount current;
 
-    private boolean isPosted;
-
     /// Creates the instance. `begins` returns the position below which a topic's messages are no longer served.
-    TopicSizes(ShardContext context, Log log, ConsumeQueues queues, ToLongFunction<String> begins) {
+    TopicSizes(ShardContext context, Supplier<Scope> term, ConsumeQueues queues, ToLongFunction<String> begins) {
         stepMessages = context.tuned(STEP_MESSAGES);
         batchMessages = context.tuned(BATCH_MESSAGES);
         this.context = context;
-        this.log = log;
         this.queues = queues;
         this.begins = begins;
+        counting = Job.inEach(term, "measuring topics", ReadPriority.BACKGROUND, this::step)
+                .readingAhead(() -> context.tuned(READ_AHEAD_BYTES));
     }
 
     /// Sets the size limits by topic. A topic whose limit is unchanged keeps its count.
@@ -83,7 +83,7 @@ final class TopicSizes {
     void count() {
         if (current != null || !waiting.isEmpty()) return;
         waiting.addAll(counts.values());
-        step();
+        counting.run();
     }
 
     /// Calls `action` for each topic that has exceeded its size limit, passing the log position below which the
@@ -92,26 +92,15 @@ final class TopicSizes {
         for (var count : counts.values()) count.size().start().ifPresent(start -> action.accept(count.topic(), start));
     }
 
-    private void step() {
-        if (isPosted || !log.isOpen()) return;
+    private Job.Next step() throws IOException, ColdReadException {
         long until = context.clock().nanos() + STEP_NANOS;
-        try {
-            for (int counted = 0; counted < stepMessages && context.clock().nanos() < until; counted += batchMessages)
-                if (!countBatch()) return;
-            context.after(PAUSE_NANOS, this::resume);
-        } catch (ColdReadException cold) {
-            cold.load(context.lane(), ReadPriority.BACKGROUND, context.tuned(READ_AHEAD_BYTES), this::resume);
-        }
-        isPosted = true;
-    }
-
-    private void resume() {
-        isPosted = false;
-        step();
+        for (int counted = 0; counted < stepMessages && context.clock().nanos() < until; counted += batchMessages)
+            if (!countBatch()) return Job.Next.DONE;
+        return new Job.Next.At(context.clock().nanos() + PAUSE_NANOS);
     }
 
     /// Counts the next batch of messages. Returns false if no work remains.
-    private boolean countBatch() throws ColdReadException {
+    private boolean countBatch() throws IOException, ColdReadException {
         var count = current == null ? waiting.poll() : current;
         if (count == null) return false;
         try {
@@ -125,8 +114,6 @@ final class TopicSizes {
                     e.getMessage(),
                     count.topic(),
                     context.config().self());
-        } catch (IOException e) {
-            throw new UncheckedIOException("size of topic " + count.topic(), e);
         }
         return true;
     }

@@ -89,7 +89,7 @@ final class ColdTopicRetentionTest {
     }
 
     private Map<String, Long> startForSizeLimit() {
-        var sizes = new TopicSizes(shard.context, shard.log, shard.indexes.queues(), _ -> 0);
+        var sizes = new TopicSizes(shard.context, shard.appender::termScope, shard.indexes.queues(), _ -> 0);
         sizes.limit(Map.of("small", 5000L));
         shard.on(sizes::count);
         shard.runSeconds(1);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 final class ReserveTimeTest {
     private static long millisOf(String stored) {
         var attributes = new TreeMap<>(Map.of(Attributes.RESERVE_TIME, stored));
-        return TopicRetention.ownMillis(TopicConfig.of("T", 1, 6).withAttributes(attributes));
+        return RetentionTimes.ownMillis(TopicConfig.of("T", 1, 6).withAttributes(attributes));
     }
 
     @Test
