@@ -88,6 +88,32 @@ public final class CachedReads {
         }
     }
 
+    /// Returns true if `step` ran to its end, and false if its data is not cached. Nothing is loaded.
+    public static <E extends Exception> boolean runsIfCached(Step<E> step) throws E {
+        return ifCached(asRead(step)).isPresent();
+    }
+
+    /// Lets `read` add to the empty list `results` up to its first cold read. Throws only if it has added nothing.
+    public static <T, E extends Exception> void attemptSome(List<T> results, ItemRead<List<T>, E> read)
+            throws E, ColdReadException {
+        try {
+            attemptStep(() -> read.read(results));
+        } catch (ColdReadException cold) {
+            if (results.isEmpty()) throw cold;
+        }
+    }
+
+    /// Attempts every item like `attemptEach`, but the load waits only for the first half of the cold ones. The
+    /// others keep the disk busy while the caller works on those.
+    public static <T, E extends Exception> void attemptOverlapping(Iterable<? extends T> items, ItemRead<T, E> read)
+            throws E, ColdReadException {
+        try {
+            attemptEach(items, read);
+        } catch (ColdReadException cold) {
+            throw cold.awaitingFirstHalf();
+        }
+    }
+
     /// Attempts every item, even after a cold one, so that one exception loads all of them in parallel.
     public static <T, E extends Exception> void attemptEach(Iterable<? extends T> items, ItemRead<T, E> read)
             throws E, ColdReadException {

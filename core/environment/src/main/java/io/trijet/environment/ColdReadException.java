@@ -48,6 +48,19 @@ public final class ColdReadException extends Exception {
         return of(misses);
     }
 
+    ColdReadException awaitingFirstHalf() {
+        var all = new ArrayList<>(ranges);
+        all.subList(Math.ceilDiv(all.size(), 2), all.size()).replaceAll(ColdReadException::unawaited);
+        return new ColdReadException(all);
+    }
+
+    private static ColdRange unawaited(ColdRange range) {
+        return (priority, readAheadBytes, lane, loaded) -> {
+            range.load(priority, readAheadBytes, lane, () -> {});
+            lane.post(loaded);
+        };
+    }
+
     /// Loads the missing data in parallel, then runs `retry` once, in a later task of `lane`.
     ///
     /// Anything may happen meanwhile: a truncation, a deletion, a leader change, a shutdown. `retry` must therefore

@@ -139,7 +139,7 @@ public final class ShardMember implements Replication.Listener, CheckpointSource
             if (isWiped) deleteAll();
             if (!shard.exists("history")) CommitLog.format(context, ReplicatedShard.IDENTITY, ReplicatedShard.STORAGE);
             log = CommitLog.open(context, ReplicatedShard.IDENTITY, ReplicatedShard.STORAGE, DamagePolicy.REPAIR);
-            kept = new KeptExchange(context, log(), KeptMessages.open(context), new KeepsNothing(), this::failed);
+            kept = new KeptExchange(log(), KeptMessages.open(context), new KeepsNothing(), this::failed);
             begin(environment);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -201,7 +201,7 @@ public final class ShardFixture {
         var membership =
                 Membership.of(config.clusterId(), node.id(), node.id().name(), config.memberIds(), directories);
         var detector = new FailureDetector(membership, DetectorConfig.defaults(), environment);
-        var exchange = new KeptExchange(files, log, kept, keeper, ShardFixture::fail);
+        var exchange = new KeptExchange(log, kept, keeper, ShardFixture::fail);
         replication = ReplicationFactory.open(
                 config.mode(),
                 new ReplicationParts(

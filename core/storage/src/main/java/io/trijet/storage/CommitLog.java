@@ -4,6 +4,7 @@ package io.trijet.storage;
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.Disk;
 import io.trijet.environment.DiskPurpose;
+import io.trijet.environment.Scope;
 import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordKind;
 import java.io.IOException;
@@ -28,6 +29,10 @@ public final class CommitLog implements Log {
     private static final String DIRECTORY = "log";
 
     private final StorageContext context;
+    /// The scope of the fsyncs, deletions and scrubbing, which a disk failure ends. Even if a later fsync succeeded,
+    /// the failed one may have lost bytes.
+    private final Scope untilFailure;
+
     private final LogHistory history;
     private final RestartPoint restartPoint;
     private final Segments segments;
@@ -41,7 +46,6 @@ public final class CommitLog implements Log {
     private final LogDamage damage;
     private final OlderReads older = new OlderReads();
 
-    private boolean isClosed;
     private Listener listener = new SilentListener();
     /// The disk failure that stopped all writes; null if none has occurred.
     private @Nullable IOException failure;
@@ -59,22 +63,24 @@ public final class CommitLog implements Log {
             throws IOException {
         this.context = context;
         this.history = history;
+        var healthy = context.withOwnScope();
+        untilFailure = healthy.lane();
         this.restartPoint = new RestartPoint(context, history, mark, this::fail);
         var notes = new RecoveryNotes(context.disk());
         var disk = context.disk().directory(DIRECTORY);
-        this.deletions = new SegmentDeletions(context, disk, this::fail);
+        this.deletions = new SegmentDeletions(healthy, disk, this::fail);
         this.reset = new LogReset(disk, history, mark, notes, deletions, context.tuning());
         if (reset.recover()) context.meter().add(StorageMetric.UNFINISHED_RESETS_REPEATED, 1);
         var recovered = new Recovery(context, disk, config, history, mark, notes, deletions).run(policy);
         this.segments = recovered.segments();
         this.truncation = new LogTruncation(context, config.diverged(), disk, segments, mark, this::fail);
         this.reads = new MappedReads(segments, recovered.end().position(), context.tuning());
-        this.rounds = new FsyncRounds(context, segments, recovered.end(), new Persisting());
+        this.rounds = new FsyncRounds(healthy, segments, recovered.end(), new Persisting());
         this.cacheRelease = new PageCacheRelease(
                 segments, config.cacheBytes(), recovered.end().position(), context.tuning());
         var files = new LogFiles(segments, history, rounds, reads, context.tuning());
         this.tail = new LogTail(context, config, files, this::fail);
-        this.damage = new LogDamage(context, config.scrub(), notes, files, this::fail);
+        this.damage = new LogDamage(healthy, config.scrub(), notes, files, this::fail);
         continueAt(recovered.end());
         rememberSealTimes();
         damage.persisted();
@@ -99,12 +105,14 @@ public final class CommitLog implements Log {
         if (foreign)
             throw new IOException("this log belongs to another cluster or broker name, not to broker name "
                     + identity.shard() + " of cluster " + identity.clusterId());
-        var mark = DurableMark.open(context, history, config.markInterval().toNanos());
+        var own = context.withOwnScope();
+        var mark = DurableMark.open(own, history, config.markInterval().toNanos());
         try {
-            var log = new CommitLog(context, config, history, mark, policy);
+            var log = new CommitLog(own, config, history, mark, policy);
             mark.onFailure(log::fail);
             return log;
         } catch (IOException e) {
+            own.lane().close();
             mark.close();
             throw e;
         }
@@ -161,7 +169,7 @@ public final class CommitLog implements Log {
 
     @Override
     public boolean isOpen() {
-        return !isClosed;
+        return context.lane().isOpen();
     }
 
     @Override
@@ -315,9 +323,7 @@ public final class CommitLog implements Log {
     private void fail(IOException why) {
         if (failure != null) return;
         failure = why;
-        rounds.stop();
-        deletions.stop();
-        damage.scrubber().stop();
+        untilFailure.close();
         context.meter().add(StorageMetric.DISK_FAILURES, 1);
         LOG.error(
                 "disk failed, the log accepts no writes until the next start end={} persistedEnd={} why={}",
@@ -608,9 +614,7 @@ public final class CommitLog implements Log {
     /// has terminated.
     @Override
     public void close() {
-        isClosed = true;
-        deletions.stop();
-        damage.scrubber().stop();
+        context.lane().close();
         try {
             if (failure == null) closeDurably();
             restartPoint.close();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage;
 
+import io.trijet.storage.record.RecordFault;
 import io.trijet.storage.record.RecordKind;
 import io.trijet.storage.record.RecordLayout;
 import java.lang.foreign.MemorySegment;
@@ -110,7 +111,7 @@ final class CorruptRangeFinder {
     private void header(MemorySegment bytes, ByteBuffer buffer, int at) {
         var fault = headerError(bytes);
         if (fault.isPresent()) {
-            if (!isSearching) startSearch(fault.get(), cursor + RecordLayout.ALIGNMENT);
+            if (!isSearching) startSearch(fault.get().message(), cursor + RecordLayout.ALIGNMENT);
             else tryNext();
             return;
         }
@@ -127,18 +128,20 @@ final class CorruptRangeFinder {
         if (cursor == recordEnd) endRecord();
     }
 
-    private Optional<String> headerError(MemorySegment bytes) {
+    private Optional<RecordFault> headerError(MemorySegment bytes) {
         int length = RecordLayout.length(bytes, 0);
-        if (length < RecordLayout.HEADER_BYTES) return Optional.of(length == 0 ? "it is empty" : "length " + length);
+        if (length < RecordLayout.HEADER_BYTES) return Optional.of(RecordFault.tooShort(length));
         long claimed = RecordLayout.position(bytes, 0);
-        if (claimed != cursor) return Optional.of("it claims position " + claimed);
+        if (claimed != cursor) return Optional.of(RecordFault.wrongPosition(claimed));
         int kind = RecordLayout.kind(bytes, 0);
-        if (RecordKind.of(kind).isEmpty()) return Optional.of("unknown kind " + kind);
+        if (RecordKind.of(kind).isEmpty()) return Optional.of(RecordFault.unknownKind(kind));
         long end = cursor + RecordLayout.aligned(length);
-        if (end > until.position()) return Optional.of("it crosses the durable mark " + until);
+        if (end > until.position()) return Optional.of(new RecordFault("it crosses the durable mark " + until));
         long left = segmentEnd(cursor) - end;
         boolean fits = left == 0 || left >= RecordLayout.HEADER_BYTES;
-        return fits ? Optional.empty() : Optional.of("length " + length + " leaves " + left + " bytes of its segment");
+        return fits
+                ? Optional.empty()
+                : Optional.of(new RecordFault("length " + length + " leaves " + left + " bytes of its segment"));
     }
 
     private void endRecord() {
@@ -151,22 +154,20 @@ final class CorruptRangeFinder {
         } else if (isSearching) {
             tryNext();
         } else {
-            startSearch(fault.get(), began + RecordLayout.ALIGNMENT);
+            startSearch(fault.get().message(), began + RecordLayout.ALIGNMENT);
             cursor = recordEnd;
             if (recordEnd == until.position()) reportRange(until);
         }
     }
 
-    private Optional<String> recordError() {
+    private Optional<RecordFault> recordError() {
         int computed = (int) crc.getValue();
-        if (computed != stored)
-            return Optional.of("checksum mismatch: " + hex(stored) + " in the header, " + hex(computed) + " computed");
+        if (computed != stored) return Optional.of(RecordFault.wrongChecksum(stored, computed));
         if (recordEnd == until.position() && stored != until.chain())
-            return Optional.of("it does not match the record in the durable mark, " + until);
+            return Optional.of(new RecordFault("it does not match the record in the durable mark, " + until));
         if (isSearching) return Optional.empty();
-        if (previous != point.chain())
-            return Optional.of("it follows a record with checksum " + hex(previous) + ", not " + hex(point.chain()));
-        return term < point.term() ? Optional.of("term " + term + " after term " + point.term()) : Optional.empty();
+        if (previous != point.chain()) return Optional.of(RecordFault.wrongChain(previous, point.chain()));
+        return term < point.term() ? Optional.of(RecordFault.lowerTerm(term, point.term())) : Optional.empty();
     }
 
     private void startSearch(String fault, long from) {
@@ -200,9 +201,5 @@ final class CorruptRangeFinder {
 
     private long segmentEnd(long position) {
         return position - position % segmentBytes + segmentBytes;
-    }
-
-    private static String hex(int value) {
-        return Integer.toHexString(value);
     }
 }

@@ -4,6 +4,10 @@ package io.trijet.storage;
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Disk.Fsynced;
+import io.trijet.environment.DiskPurpose;
+import io.trijet.environment.Job;
+import io.trijet.environment.Job.Next;
+import io.trijet.environment.Lane;
 import io.trijet.environment.ReadPriority;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
@@ -81,8 +85,8 @@ final class CorruptRanges {
     /// missing records. If another repair is in progress or the disk is full, does nothing and returns true. The
     /// range counts as corrupt until the records are durable and were read back.
     boolean repair(CorruptRange corruptRange, MemorySegment records) throws IOException {
-        long neededBytes = LogHistory.SPARE_BYTES + (context.disk().writesInPlace() ? 0 : records.byteSize());
-        if (isRepairing || context.disk().usableBytes() < neededBytes) return true;
+        long neededBytes = context.disk().writesInPlace() ? 0 : records.byteSize();
+        if (isRepairing || !context.disk().hasRoom(DiskPurpose.METADATA, neededBytes)) return true;
         if (!known.contains(corruptRange) || !files.fits(corruptRange, records)) return false;
         notes.repairingBegun(new RecoveryNotes.UnfinishedRepair(
                 corruptRange.before().position(), corruptRange.after().position()));
@@ -112,6 +116,7 @@ final class CorruptRanges {
     private final class RepairFsyncs implements Fsynced {
         private final CorruptRange corruptRange;
         private final List<OpenSegment> held = new ArrayList<>();
+        private final Lane.Timer cleanup = context.lane().whenClosed(this::releaseFiles);
         private int waiting;
 
         RepairFsyncs(CorruptRange corruptRange, int waiting) {
@@ -134,14 +139,23 @@ final class CorruptRanges {
             assert waiting > 0 : "more fsyncs completed than started for " + corruptRange;
             waiting--;
             if (waiting > 0) return;
+            cleanup.cancel();
             releaseFiles();
             store(notes::repairingDone);
             var buffer = MemorySegment.ofArray(new byte[context.tuned(Scrubber.STEP_BYTES)]);
-            readBack(corruptRange, files.finder(corruptRange.before(), corruptRange.after()), buffer);
+            var finder = files.finder(corruptRange.before(), corruptRange.after());
+            Job.in(
+                            context.lane(),
+                            "checking a repair",
+                            ReadPriority.CLIENT,
+                            () -> readBack(corruptRange, finder, buffer))
+                    .readingAhead(buffer::byteSize)
+                    .run();
         }
 
         @Override
         public void failed(IOException why) {
+            cleanup.cancel();
             releaseFiles();
             isRepairing = false;
             // The fsync of a file that retention has deleted meanwhile may fail.
@@ -150,19 +164,15 @@ final class CorruptRanges {
     }
 
     /// Reads the next chunk of a rewritten range, and ends the repair after the last one.
-    private void readBack(CorruptRange corruptRange, CorruptRangeFinder finder, MemorySegment buffer) {
-        Runnable next = () -> readBack(corruptRange, finder, buffer);
+    private Next readBack(CorruptRange corruptRange, CorruptRangeFinder finder, MemorySegment buffer)
+            throws ColdReadException {
         var piece = buffer.asSlice(0, Math.min(buffer.byteSize(), finder.room()));
-        try {
-            boolean isHeld =
-                    known.contains(corruptRange) && CachedReads.attempt(() -> files.read(finder.next(), piece));
-            if (isHeld) finder.take(piece);
-            isRepairing = isHeld && !finder.isDone();
-            if (isRepairing) context.lane().yieldThen(next);
-            else if (isHeld && finder.takeFound().isEmpty()) repaired(corruptRange);
-        } catch (ColdReadException cold) {
-            cold.load(context.lane(), ReadPriority.CLIENT, buffer.byteSize(), next);
-        }
+        boolean isHeld = known.contains(corruptRange) && CachedReads.attempt(() -> files.read(finder.next(), piece));
+        if (isHeld) finder.take(piece);
+        isRepairing = isHeld && !finder.isDone();
+        if (isRepairing) return Next.MORE;
+        if (isHeld && finder.takeFound().isEmpty()) repaired(corruptRange);
+        return Next.DONE;
     }
 
     private void repaired(CorruptRange corruptRange) {

@@ -2,6 +2,7 @@
 package io.trijet.storage;
 
 import io.trijet.environment.Disk;
+import io.trijet.storage.record.RecordFault;
 import io.trijet.storage.record.RecordLayout;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
@@ -89,7 +90,8 @@ final class DamageSearch {
                 while (scan.point().position() < Math.min(segment + segmentBytes, until.position())) {
                     var before = scan.point();
                     var fault = scan.stepWithRetry().or(() -> conflictWithMark(scan.point()));
-                    if (fault.isPresent()) return Optional.of(new FirstDamage(before, fault.get()));
+                    if (fault.isPresent())
+                        return Optional.of(new FirstDamage(before, fault.get().message()));
                     progress.advance(scan.point().position() - before.position());
                 }
             }
@@ -97,10 +99,13 @@ final class DamageSearch {
         }
     }
 
-    private Optional<String> conflictWithMark(LogPoint end) {
-        if (end.position() > until.position()) return Optional.of("it crosses the durable mark " + until);
+    private Optional<RecordFault> conflictWithMark(LogPoint end) {
+        if (end.position() > until.position())
+            return Optional.of(new RecordFault("it crosses the durable mark " + until));
         boolean differs = end.position() == until.position() && end.chain() != until.chain();
-        return differs ? Optional.of("it does not match the record in the durable mark, " + until) : Optional.empty();
+        return differs
+                ? Optional.of(new RecordFault("it does not match the record in the durable mark, " + until))
+                : Optional.empty();
     }
 
     /// Returns the point from which to read `segment`, if the log has been read up to `reached`. A scan needs the

@@ -3,6 +3,8 @@ package io.trijet.storage;
 
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
+import io.trijet.environment.Job;
+import io.trijet.environment.Job.Next;
 import io.trijet.environment.ReadPriority;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -14,42 +16,39 @@ final class DivergedRetention {
     private final StorageContext context;
     private final DivergedLimits limits;
     private final Consumer<IOException> failed;
+    private final Job job;
     private String newest = "";
-    private boolean isBusy;
-    private boolean isStopped;
+    private boolean isDeleting;
 
     DivergedRetention(StorageContext context, DivergedLimits limits, Consumer<IOException> failed) {
         this.context = context;
         this.limits = limits;
         this.failed = failed;
+        job = Job.in(context.lane(), "limiting diverged tails", ReadPriority.BACKGROUND, this::step)
+                .whenUnreadable(failed);
     }
 
     /// Applies the limits after the file `name` was added, which is always kept.
     void added(String name) {
         newest = name;
-        if (!isBusy) step();
+        job.run();
     }
 
-    private void step() {
-        if (isStopped) return;
-        isBusy = true;
-        try {
-            var disk = context.disk().directory(DivergedTails.DIRECTORY);
-            var tails = new ArrayList<DivergedTails.TailFile>();
-            CachedReads.attemptEach(DivergedTails.names(disk), name -> tails.add(DivergedTails.examine(disk, name)));
-            var excess = DivergedTails.excess(tails, limits, newest);
-            isBusy = !excess.isEmpty();
-            if (!isBusy) return;
-            DivergedTails.reportDeletion(context, limits, excess.getFirst());
-            disk.delete(excess.getFirst().name(), context.lane(), this::step, failed);
-        } catch (ColdReadException cold) {
-            cold.load(context.lane(), ReadPriority.BACKGROUND, this::step);
-        } catch (IOException e) {
-            failed.accept(e);
-        }
+    private Next step() throws IOException, ColdReadException {
+        if (isDeleting) return Next.DONE;
+        var disk = context.disk().directory(DivergedTails.DIRECTORY);
+        var tails = new ArrayList<DivergedTails.TailFile>();
+        CachedReads.attemptEach(DivergedTails.names(disk), name -> tails.add(DivergedTails.examine(disk, name)));
+        var excess = DivergedTails.excess(tails, limits, newest);
+        if (excess.isEmpty()) return Next.DONE;
+        DivergedTails.reportDeletion(context, limits, excess.getFirst());
+        isDeleting = true;
+        disk.delete(excess.getFirst().name(), context.lane(), this::deleted, failed);
+        return Next.DONE;
     }
 
-    void stop() {
-        isStopped = true;
+    private void deleted() {
+        isDeleting = false;
+        job.run();
     }
 }

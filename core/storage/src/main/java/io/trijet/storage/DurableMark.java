@@ -77,11 +77,10 @@ final class DurableMark implements AutoCloseable {
     /// The timer for the next fsync of this file; null if none is scheduled.
     private @Nullable Timer timer;
     private boolean fsyncing;
-    private boolean closed;
 
     private DurableMark(
             StorageContext context, DiskFile file, LogHistory history, long intervalNanos, Slot slot, int index) {
-        this.context = context;
+        this.context = context.withOwnScope();
         this.file = file;
         this.history = history;
         this.intervalNanos = intervalNanos;
@@ -304,11 +303,9 @@ final class DurableMark implements AutoCloseable {
         var fsynced = Fsynced.then(
                 () -> {
                     fsyncing = false;
-                    if (!closed) onFsynced(fsyncedSequence);
+                    onFsynced(fsyncedSequence);
                 },
-                why -> {
-                    if (!closed) failed.accept(why);
-                });
+                why -> failed.accept(why));
         file.fsync(context.lane(), fsynced);
     }
 
@@ -321,8 +318,7 @@ final class DurableMark implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        closed = true;
-        if (timer != null) timer.cancel();
+        context.lane().close();
         file.close();
     }
 }

@@ -29,7 +29,6 @@ final class FsyncRounds {
     private long waitingSinceNanos;
     private long generation;
     private boolean hasDeferredRequest;
-    private boolean stopped;
 
     /// Callbacks for completed and failed fsyncs, which run on the log's lane (single-threaded executor).
     interface Outcome {
@@ -48,12 +47,6 @@ final class FsyncRounds {
     /// Returns the point up to which the log is durable.
     LogPoint persisted() {
         return persisted;
-    }
-
-    /// Stops confirming fsyncs after a disk failure. Even if a later fsync succeeds, the failed one may have lost
-    /// bytes.
-    void stop() {
-        stopped = true;
     }
 
     /// Returns true while no fsync is in progress that could still fail.
@@ -127,7 +120,7 @@ final class FsyncRounds {
     }
 
     private void fsynced(Segment segment, long until) {
-        if (stopped) return;
+
         segment.fsynced(until);
         long contiguous = contiguousEnd();
         Optional<LogPoint> reached = Optional.empty();

@@ -3,6 +3,7 @@ package io.trijet.storage;
 
 import io.trijet.environment.Clock;
 import io.trijet.environment.Disk;
+import io.trijet.environment.DiskPurpose;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -17,8 +18,6 @@ import java.util.Optional;
 /// segment then counts as sealed at the next start.
 final class LogHistory {
     static final String NAME = "history";
-    /// The free space that a write needs in addition to its data, for the file system's own use.
-    static final long SPARE_BYTES = 1 << 16;
 
     private static final int FORMAT = 1;
 
@@ -119,7 +118,7 @@ final class LogHistory {
 
     /// Returns true if the disk has room for a new version of the file. A failed write would stop the node.
     boolean fitsOn(Disk disk) throws IOException {
-        return disk.usableBytes() >= SPARE_BYTES + encodedBytes();
+        return disk.hasRoom(DiskPurpose.METADATA, encodedBytes());
     }
 
     /// Saves the history if it has changed. Durable on return.

@@ -77,7 +77,12 @@ public final class LogInspection {
                 fault = scan.step();
             }
             return new Report(
-                    start, mark, scan.point(), counts, terms, findFault(scan.point(), mark, fault.get(), files));
+                    start,
+                    mark,
+                    scan.point(),
+                    counts,
+                    terms,
+                    findFault(scan.point(), mark, fault.get().message(), files));
         }
     }
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage;
 
-import io.trijet.environment.CachedReads;
-import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Disk;
 import io.trijet.environment.Disk.Fsynced;
+import io.trijet.environment.Job;
+import io.trijet.environment.Job.Next;
 import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import java.io.IOException;
@@ -60,22 +60,25 @@ final class LogTruncation {
     /// later.
     boolean prepare(long position, long end, Runnable next) throws IOException {
         var tail = copyOf(position, end);
-        try {
-            if (tail.remainingBytes() > 0) tail.write(CachedReads.attempt(tail::read));
-            if (tail.remainingBytes() == 0) return true;
-            tail.fsync(Fsynced.then(next::run, why -> {
-                // The file of a cancelled copy may have been closed during the fsync.
-                if (tail.equals(copy)) failed.accept(why);
-                else next.run();
-            }));
-        } catch (ColdReadException cold) {
-            cold.load(
-                    context.lane(),
-                    ReadPriority.CLIENT,
-                    (long) context.tuned(READ_AHEAD_CHUNKS) * context.tuned(TailCopy.CHUNK_BYTES),
-                    next);
-        }
+        if (tail.remainingBytes() == 0) return true;
+        var chunk = resuming(next).readOrLoad(tail::read);
+        if (chunk.isEmpty()) return false;
+        tail.write(chunk.get());
+        if (tail.remainingBytes() == 0) return true;
+        tail.fsync(Fsynced.then(next::run, why -> {
+            // The file of a cancelled copy may have been closed during the fsync.
+            if (tail.equals(copy)) failed.accept(why);
+            else next.run();
+        }));
         return false;
+    }
+
+    private Job resuming(Runnable next) {
+        return Job.in(context.lane(), "saving a tail", ReadPriority.CLIENT, () -> {
+                    next.run();
+                    return Next.DONE;
+                })
+                .readingAhead(() -> (long) context.tuned(READ_AHEAD_CHUNKS) * context.tuned(TailCopy.CHUNK_BYTES));
     }
 
     private TailCopy copyOf(long position, long end) throws IOException {
@@ -96,7 +99,7 @@ final class LogTruncation {
     }
 
     void close() throws IOException {
-        retention.stop();
+
         if (copy != null) copy.close();
         copy = null;
     }

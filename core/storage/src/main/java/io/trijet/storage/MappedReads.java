@@ -7,6 +7,7 @@ import io.trijet.environment.Tuning;
 import io.trijet.storage.Log.LogView;
 import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordCheck;
+import io.trijet.storage.record.RecordFault;
 import io.trijet.storage.record.RecordLayout;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
@@ -213,7 +214,8 @@ final class MappedReads {
         long first = Math.min(room, minBytes);
         read(segment, position, position, piece.asSlice(0, first));
         var fault = RecordCheck.header(piece, 0, room, position);
-        if (fault.isPresent()) throw new CorruptRecordException(position, fault.get());
+        if (fault.isPresent())
+            throw new CorruptRecordException(position, fault.get().message());
         int length = RecordLayout.length(piece, 0);
         int stored = RecordLayout.crc(piece, 0);
         int previous = RecordLayout.previous(piece, 0);
@@ -229,7 +231,9 @@ final class MappedReads {
             from = 0;
         }
         int computed = (int) crc.getValue();
-        if (computed != stored) throw new CorruptRecordException(position, RecordCheck.wrongChecksum(stored, computed));
+        if (computed != stored)
+            throw new CorruptRecordException(
+                    position, RecordFault.wrongChecksum(stored, computed).message());
         return new VerifiedHeader(length, previous);
     }
 

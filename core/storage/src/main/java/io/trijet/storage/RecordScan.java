@@ -3,6 +3,7 @@ package io.trijet.storage;
 
 import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
+import io.trijet.storage.record.RecordFault;
 import io.trijet.storage.record.RecordKind;
 import io.trijet.storage.record.RecordLayout;
 import java.io.IOException;
@@ -53,19 +54,19 @@ final class RecordScan implements AutoCloseable {
     }
 
     /// Advances past the record at `point`. If the record is invalid, returns the reason without advancing.
-    Optional<String> step() throws UnknownRecordException {
+    Optional<RecordFault> step() throws UnknownRecordException {
         long position = point.position();
         try {
             return examine(position);
         } catch (UnknownRecordException e) {
             throw e;
         } catch (IOException e) {
-            return Optional.of("it cannot be read: " + e);
+            return Optional.of(new RecordFault("it cannot be read: " + e));
         }
     }
 
     /// Advances like `step`, but retries once, so that a transient read error does not cause a truncation.
-    Optional<String> stepWithRetry() throws UnknownRecordException {
+    Optional<RecordFault> stepWithRetry() throws UnknownRecordException {
         return step().isEmpty() ? Optional.empty() : step();
     }
 
@@ -74,41 +75,41 @@ final class RecordScan implements AutoCloseable {
         point = from;
     }
 
-    private Optional<String> examine(long position) throws IOException {
+    private Optional<RecordFault> examine(long position) throws IOException {
         long available = files.available(position);
         if (available < RecordLayout.HEADER_BYTES)
-            return Optional.of(files.exists(position) ? "the file ends there" : "the file is missing");
+            return Optional.of(new RecordFault(files.exists(position) ? "the file ends there" : "the file is missing"));
         var header = window(position, RecordLayout.HEADER_BYTES);
         int length = RecordLayout.length(header, 0);
         long size = RecordLayout.aligned(length);
         var fault = headerError(header, position, size);
         if (fault.isPresent()) return fault;
-        if (size > available) return Optional.of("the file ends inside the record");
+        if (size > available) return Optional.of(new RecordFault("the file ends inside the record"));
         int stored = RecordLayout.crc(header, 0);
         int previous = RecordLayout.previous(header, 0);
         long term = RecordLayout.term(header, 0);
         int code = RecordLayout.kind(header, 0);
         int computed = checksum(position, size);
-        if (stored != computed)
-            return Optional.of("checksum mismatch: " + hex(stored) + " in the header, " + hex(computed) + " computed");
-        if (previous != point.chain())
-            return Optional.of("it follows a record with checksum " + hex(previous) + ", not " + hex(point.chain()));
-        if (term < point.term()) return Optional.of("term " + term + " after term " + point.term());
+        if (stored != computed) return Optional.of(RecordFault.wrongChecksum(stored, computed));
+        if (previous != point.chain()) return Optional.of(RecordFault.wrongChain(previous, point.chain()));
+        if (term < point.term()) return Optional.of(RecordFault.lowerTerm(term, point.term()));
         kind = RecordKind.of(code).orElseThrow(() -> new UnknownRecordException(position, code));
         recordPosition = position;
         point = new LogPoint(term, position + size, stored);
         return Optional.empty();
     }
 
-    private Optional<String> headerError(MemorySegment header, long position, long size) {
+    private Optional<RecordFault> headerError(MemorySegment header, long position, long size) {
         int length = RecordLayout.length(header, 0);
-        if (length < RecordLayout.HEADER_BYTES) return Optional.of(length == 0 ? "it is empty" : "length " + length);
+        if (length < RecordLayout.HEADER_BYTES) return Optional.of(RecordFault.tooShort(length));
         long claimed = RecordLayout.position(header, 0);
-        if (claimed != position) return Optional.of("it claims position " + claimed);
+        if (claimed != position) return Optional.of(RecordFault.wrongPosition(claimed));
         long left = files.segmentEnd(position) - position - size;
-        if (left < 0) return Optional.of("length " + length + " crosses the segment's end");
+        if (left < 0) return Optional.of(new RecordFault("length " + length + " crosses the segment's end"));
         boolean unusable = left > 0 && left < RecordLayout.HEADER_BYTES;
-        return unusable ? Optional.of("length " + length + " leaves " + left + " bytes") : Optional.empty();
+        return unusable
+                ? Optional.of(new RecordFault("length " + length + " leaves " + left + " bytes"))
+                : Optional.empty();
     }
 
     private int checksum(long position, long size) throws IOException {
@@ -150,10 +151,6 @@ final class RecordScan implements AutoCloseable {
             windowBytes = bytes;
         }
         windowStart = position;
-    }
-
-    private static String hex(int value) {
-        return Integer.toHexString(value);
     }
 
     @Override

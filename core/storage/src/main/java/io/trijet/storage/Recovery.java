@@ -2,6 +2,7 @@
 package io.trijet.storage;
 
 import io.trijet.environment.Disk;
+import io.trijet.environment.DiskPurpose;
 import io.trijet.environment.Tunable;
 import io.trijet.storage.DamageSearch.FirstDamage;
 import io.trijet.storage.record.RecordLayout;
@@ -128,7 +129,7 @@ final class Recovery {
         var rejection = new DamagedLogException(file, good.position(), found.why());
         if (policy == DamagePolicy.REFUSE) throw rejection;
         long bytes = oldMark.position() - good.position();
-        if (context.disk().usableBytes() < 2 * bytes)
+        if (!context.disk().hasRoom(DiskPurpose.RESCUE, 2 * bytes))
             throw new IOException(
                     "not enough disk space to save " + bytes
                             + " damaged bytes in diverged/: free some space outside this directory",
@@ -184,7 +185,7 @@ final class Recovery {
             } catch (IOException e) {
                 throw new IOException("cannot note the log's damage: free some space outside this directory", e);
             }
-            if (context.disk().usableBytes() > 2 * (until - good.position()))
+            if (context.disk().hasRoom(DiskPurpose.RESCUE, 2 * (until - good.position()) + 1))
                 DivergedTails.keep(context, config.diverged(), files, good, until);
         }
     }

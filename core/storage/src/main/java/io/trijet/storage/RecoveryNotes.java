@@ -3,6 +3,7 @@ package io.trijet.storage;
 
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.Disk;
+import io.trijet.environment.DiskPurpose;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -85,7 +86,7 @@ final class RecoveryNotes {
     /// so only a new segment is written and fsynced. A full disk gets no note: after a restart, a read or the
     /// scrubber finds the damage again.
     void suspected(long segmentStart) throws IOException {
-        if (disk.usableBytes() < LogHistory.SPARE_BYTES || !suspected.add(segmentStart)) return;
+        if (!disk.hasRoom(DiskPurpose.METADATA, 0) || !suspected.add(segmentStart)) return;
         var stored = CachedReads.blocking(this::suspects);
         suspected.addAll(stored);
         if (stored.contains(segmentStart)) return;

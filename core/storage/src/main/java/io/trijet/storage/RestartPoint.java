@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage;
 
+import io.trijet.environment.DiskPurpose;
 import java.io.IOException;
 import java.util.function.Consumer;
 
@@ -26,7 +27,7 @@ final class RestartPoint {
     }
 
     private boolean hasRoomForMark() throws IOException {
-        return context.disk().writesInPlace() || context.disk().usableBytes() >= LogHistory.SPARE_BYTES;
+        return context.disk().hasRoom(DiskPurpose.OVERWRITE, 0);
     }
 
     /// Saves the log's history file and advances the stored fsync position to `persisted`, as far as disk space

@@ -3,7 +3,8 @@ package io.trijet.storage;
 
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
-import io.trijet.environment.Lane.Timer;
+import io.trijet.environment.Job;
+import io.trijet.environment.Job.Next;
 import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import java.lang.foreign.MemorySegment;
@@ -49,17 +50,17 @@ final class Scrubber {
     private final Consumer<CorruptRange> found;
     private final MemorySegment buffer;
 
+    /// The job never ends by itself, so it is active from `start` on.
+    private final Job job;
+
     private @Nullable CorruptRangeFinder finder;
-    private @Nullable Timer timer;
     // Positions of the first and the last bad record that readers reported.
     private OptionalLong suspect = OptionalLong.empty();
     private long lastSuspect;
     private boolean isUrgent;
-    private boolean isStarted;
-    private boolean isLoading;
     private ScrubbedFiles included = ScrubbedFiles.NONE;
     private ScrubPace pace = new ScrubPace();
-    private boolean isIncludedNext;
+    private boolean hadIncludedTurn;
     private final Schedule logSchedule = new Schedule();
     private final Schedule includedSchedule = new Schedule();
     private long passes;
@@ -101,12 +102,14 @@ final class Scrubber {
         this.files = files;
         this.found = found;
         buffer = MemorySegment.ofArray(new byte[context.tuned(STEP_BYTES)]);
+        job = Job.in(context.lane(), "scrubbing", ReadPriority.BACKGROUND, this::step)
+                .readingAhead(() -> context.tuned(READ_AHEAD_STEPS) * buffer.byteSize());
     }
 
     void include(ScrubbedFiles others) {
         included = others;
         others.onSuspect(() -> {
-            if (isStarted) scheduleStep(MIN_PAUSE_NANOS);
+            if (job.isActive()) job.wake();
         });
     }
 
@@ -119,15 +122,10 @@ final class Scrubber {
     }
 
     void start() {
-        isStarted = true;
+
         long delay = Math.min(INITIAL_DELAY_NANOS, config.passEvery().toNanos());
         logSchedule.dueNanos = includedSchedule.dueNanos = context.clock().nanos() + delay;
-        scheduleStep(suspect.isPresent() || included.hasSuspects() ? MIN_PAUSE_NANOS : delay);
-    }
-
-    void stop() {
-        isStarted = false;
-        if (timer != null) timer.cancel();
+        job.wake();
     }
 
     long passes() {
@@ -139,9 +137,9 @@ final class Scrubber {
         boolean isCovered = isUrgent && position >= suspect.orElse(Long.MAX_VALUE);
         lastSuspect = Math.max(position, suspect.isPresent() ? lastSuspect : position);
         suspect = OptionalLong.of(Math.min(position, suspect.orElse(position)));
-        if (isCovered || !isStarted) return;
+        if (isCovered || !job.isActive()) return;
         finder = null;
-        scheduleStep(MIN_PAUSE_NANOS);
+        job.wake();
     }
 
     /// Abandons the current scan after the log was truncated or reset, because its range may no longer exist.
@@ -151,29 +149,9 @@ final class Scrubber {
         suspect = OptionalLong.empty();
     }
 
-    private void scheduleStep(long nanos) {
-        if (timer != null) timer.cancel();
-        timer = context.lane().at(context.clock().nanos() + nanos, this::tick);
-    }
-
-    private void tick() {
-        if (!isStarted || isLoading) return;
-        boolean wasIncludedNext = isIncludedNext;
-        try {
-            scheduleStep(work());
-        } catch (ColdReadException cold) {
-            // The step keeps its turn, so that it reads what was loaded.
-            isIncludedNext = wasIncludedNext;
-            isLoading = true;
-            cold.load(
-                    context.lane(),
-                    ReadPriority.BACKGROUND,
-                    context.tuned(READ_AHEAD_STEPS) * buffer.byteSize(),
-                    () -> {
-                        isLoading = false;
-                        tick();
-                    });
-        }
+    private Next step() throws ColdReadException {
+        long pauseNanos = work();
+        return new Next.At(context.clock().nanos() + pauseNanos);
     }
 
     /// Performs one step and returns the pause before the next, in nanoseconds.
@@ -188,9 +166,16 @@ final class Scrubber {
         if (includedSchedule.isRunning && included.isPassDone()) includedSchedule.end(now);
         var walking = finder;
         if (walking != null && isUrgent) return checkLog(walking, now);
-        isIncludedNext = includedSchedule.isRunning && (walking == null || !isIncludedNext);
-        if (isIncludedNext || included.hasSuspects()) return checkIncluded(now);
-        if (walking != null) return checkLog(walking, now);
+        boolean isIncludedTurn = includedSchedule.isRunning && (walking == null || !hadIncludedTurn);
+        long pauseNanos = isIncludedTurn || included.hasSuspects()
+                ? checkIncluded(now)
+                : walking != null ? checkLog(walking, now) : idleNanos(now);
+        // A step that met a cold read keeps its turn, so that it reads what was loaded.
+        hadIncludedTurn = isIncludedTurn;
+        return pauseNanos;
+    }
+
+    private long idleNanos(long now) {
         if (config.bytesPerSecond() == 0) return INITIAL_DELAY_NANOS;
         return Math.max(MIN_PAUSE_NANOS, Math.min(logSchedule.dueNanos, includedSchedule.dueNanos) - now);
     }

@@ -22,8 +22,6 @@ final class SealTimesWriter {
     /// The copy that is being fsynced; null if there is none.
     private @Nullable DiskFile copy;
 
-    private boolean isClosed;
-
     SealTimesWriter(StorageContext context, LogHistory history, Consumer<IOException> failed) {
         this.context = context;
         this.history = history;
@@ -32,7 +30,7 @@ final class SealTimesWriter {
 
     /// Returns true if there are seal times to save, and no save is in progress.
     boolean isDue() {
-        return copy == null && !isClosed && history.hasNewSealTimes();
+        return copy == null && history.hasNewSealTimes();
     }
 
     void start() throws IOException {
@@ -42,14 +40,14 @@ final class SealTimesWriter {
         copy = file;
         file.write(0, StoredValue.encode(history.encode()));
         var version = history.version();
-        file.fsync(context.lane(), Fsynced.then(() -> commit(version), this::fail));
+        file.fsync(context.lane(), Fsynced.then(() -> commit(version), failed));
     }
 
     private void commit(LogHistory.Version version) throws IOException {
-        if (isClosed) return;
+
         if (version.saveCount() == history.version().saveCount()) {
             context.disk().rename(TEMPORARY, LogHistory.NAME);
-            context.disk().fsyncNames(context.lane(), Fsynced.then(() -> {}, this::fail));
+            context.disk().fsyncNames(context.lane(), Fsynced.then(() -> {}, failed));
             history.sealTimesSaved(version);
         }
         discard();
@@ -61,12 +59,8 @@ final class SealTimesWriter {
         CachedReads.blockingStep(() -> context.disk().delete(TEMPORARY));
     }
 
-    private void fail(IOException why) {
-        if (!isClosed) failed.accept(why);
-    }
-
     void close() throws IOException {
-        isClosed = true;
+
         if (copy != null) discard();
     }
 }

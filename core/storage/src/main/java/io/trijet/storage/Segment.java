@@ -2,7 +2,6 @@
 package io.trijet.storage;
 
 import io.trijet.environment.CachedReads;
-import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Disk.DiskFile;
 import io.trijet.environment.Disk.Fsynced;
 import io.trijet.environment.Lane;
@@ -86,11 +85,9 @@ final class Segment {
 
     /// Evicts the given byte range from the page cache.
     void releaseCache(long position, long length) throws IOException {
-        try {
-            CachedReads.attempt(this::file).releaseCache(position - start, mapped(position, length));
-        } catch (ColdReadException _) {
-            // Not even the file's metadata is cached, so there is nothing to evict.
-        }
+        // If not even the file's metadata is cached, there is nothing to evict.
+        var file = CachedReads.ifCached(this::file);
+        if (file.isPresent()) file.get().releaseCache(position - start, mapped(position, length));
     }
 
     /// Returns a range of the file's memory mapping, which is valid while the file is open.

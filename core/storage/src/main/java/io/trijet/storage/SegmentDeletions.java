@@ -5,6 +5,8 @@ import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Disk;
 import io.trijet.environment.Disk.Fsynced;
+import io.trijet.environment.Job;
+import io.trijet.environment.Job.Next;
 import io.trijet.environment.ReadPriority;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -23,6 +25,7 @@ final class SegmentDeletions {
     private final StorageContext context;
     private final Disk disk;
     private final Consumer<IOException> failed;
+    private final Job job;
     /// The start positions of the files that wait for their turn, and still have their names.
     private final NavigableSet<Long> waiting = new TreeSet<>();
 
@@ -31,12 +34,13 @@ final class SegmentDeletions {
     private int busyCount;
 
     private boolean needsFsync;
-    private boolean isStopped;
 
     SegmentDeletions(StorageContext context, Disk disk, Consumer<IOException> failed) {
         this.context = context;
         this.disk = disk;
         this.failed = failed;
+        job = Job.in(context.lane(), "deleting segments", ReadPriority.BACKGROUND, this::step)
+                .whenUnreadable(failed);
     }
 
     /// Sets the listener that runs whenever the last deletion has become durable.
@@ -46,7 +50,7 @@ final class SegmentDeletions {
 
     /// Returns true until the space of all deleted segments is free.
     boolean isBusy() {
-        return busyCount > 0;
+        return busyCount > 0 || job.isActive();
     }
 
     /// Returns an upper bound on the number of files whose space is not free yet.
@@ -95,53 +99,39 @@ final class SegmentDeletions {
             return;
         }
         busyCount++;
-        disk.delete(PREFIX + name, context.lane(), this::completed, this::fail);
+        disk.delete(PREFIX + name, context.lane(), this::completed, failed);
     }
 
     private void completed() {
         busyCount--;
-        if (isStopped || isBusy()) return;
-        try {
-            if (!waiting.isEmpty()) prepareOldest();
-            else if (needsFsync) fsync();
-            else whenDone.run();
-        } catch (IOException e) {
-            fail(e);
-        }
+        job.run();
     }
 
-    /// Loads the metadata of the oldest file, so that the rename does not wait for the disk.
-    private void prepareOldest() {
-        busyCount++;
+    private Next step() throws IOException, ColdReadException {
+        if (busyCount > 0) return Next.DONE;
+        if (!waiting.isEmpty()) {
+            loadMetadata(waiting.first());
+            delete(waiting.removeFirst());
+            return busyCount > 0 ? Next.DONE : Next.MORE;
+        }
+        if (needsFsync) fsync();
+        else whenDone.run();
+        return Next.DONE;
+    }
+
+    /// Makes sure that renaming the file does not wait for the disk.
+    private void loadMetadata(long start) throws ColdReadException {
         try {
-            CachedReads.attemptStep(
-                    () -> disk.open(Segment.name(waiting.first())).close());
-        } catch (ColdReadException cold) {
-            cold.load(context.lane(), ReadPriority.BACKGROUND, this::deleteOldest);
-            return;
+            CachedReads.attemptStep(() -> disk.open(Segment.name(start)).close());
         } catch (IOException _) {
             // A file that cannot be opened is deleted all the same.
-        }
-        context.lane().yieldThen(this::deleteOldest);
-    }
-
-    private void deleteOldest() {
-        try {
-            if (!isStopped && !waiting.isEmpty()) delete(waiting.removeFirst());
-            completed();
-        } catch (IOException e) {
-            fail(e);
         }
     }
 
     private void fsync() {
         needsFsync = false;
         busyCount++;
-        disk.fsyncNames(context.lane(), Fsynced.then(this::completed, this::fail));
-    }
-
-    private void fail(IOException why) {
-        if (!isStopped) failed.accept(why);
+        disk.fsyncNames(context.lane(), Fsynced.then(this::completed, failed));
     }
 
     /// Deletes the scheduled and the renamed files, and the segments that begin at `starts`. Blocks; durable on
@@ -157,9 +147,5 @@ final class SegmentDeletions {
             progress.advance(1);
         }
         if (!names.isEmpty()) disk.fsyncNames();
-    }
-
-    void stop() {
-        isStopped = true;
     }
 }

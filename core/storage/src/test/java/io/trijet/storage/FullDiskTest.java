@@ -78,10 +78,10 @@ final class FullDiskTest {
     void preallocation_leaves_room_for_retention() throws IOException {
         var fixture = new LogFixture(1);
         var log = fixture.format();
-        fixture.root().limitFreeSpace(LogHistory.SPARE_BYTES + 1024);
+        fixture.root().limitFreeSpace(DiskPurpose.METADATA.leftBytes(fixture.root()) + 1024);
         fixture.appendAll(log, 1, 0, 1);
         fixture.persist(log);
-        assertThat(fixture.root().usableBytes()).isGreaterThan(LogHistory.SPARE_BYTES);
+        assertThat(fixture.root().usableBytes()).isGreaterThan(DiskPurpose.METADATA.leftBytes(fixture.root()));
     }
 
     /// The history takes a file of its own for it: the mark carries the term instead.

@@ -75,7 +75,7 @@ final class KeptFixture {
     }
 
     private KeptExchange exchange() {
-        return new KeptExchange(fixture.context(), log, kept, keeper, fixture.failures::add);
+        return new KeptExchange(log, kept, keeper, fixture.failures::add);
     }
 
     /// The next process opens what the last one left.

@@ -128,7 +128,7 @@ final class ShardAssembly {
                     .latest()
                     .map(latest -> StateSnapshot.newestTimestampOf(latest.state()))
                     .ifPresent(node.clock()::lastStored);
-        var exchange = new KeptExchange(files, log, kept, keeper, ShardAssembly::stop);
+        var exchange = new KeptExchange(log, kept, keeper, ShardAssembly::stop);
         var replication = opener.open(
                 config.mode(),
                 new ReplicationParts(

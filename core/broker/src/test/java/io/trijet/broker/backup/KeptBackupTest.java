@@ -79,7 +79,7 @@ final class KeptBackupTest {
             queues.topicBegins(QUEUE.topic(), 0, 0);
             var kept = KeptMessages.open(context);
             keeper = new MessageKeeper(context, log, queues, kept, 4096, LogThread::fail);
-            exchange = new KeptExchange(context, log, kept, keeper, LogThread::fail);
+            exchange = new KeptExchange(log, kept, keeper, LogThread::fail);
         }
 
         void write(int records) throws IOException {

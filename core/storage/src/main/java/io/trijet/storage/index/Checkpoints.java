@@ -5,7 +5,9 @@ import io.trijet.environment.CachedReads;
 import io.trijet.environment.Disk;
 import io.trijet.environment.Disk.DiskFile;
 import io.trijet.environment.Disk.Fsynced;
+import io.trijet.environment.DiskPurpose;
 import io.trijet.environment.Tuning;
+import io.trijet.storage.FinalFsync;
 import io.trijet.storage.Spool;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.StorageMetric;
@@ -43,7 +45,6 @@ public final class Checkpoints {
     private static final int POSITION = 16;
     private static final int HEADER_BYTES = 24;
     private static final int KEPT = 2;
-    private static final long LEFT_FOR_THE_LOG_BYTES = 256 << 10;
 
     /// The broker's state after every record below `position` was applied.
     public record Checkpoint(long position, MemorySegment state) {}
@@ -185,13 +186,7 @@ public final class Checkpoints {
         saving = true;
         truncatedAt = Long.MAX_VALUE;
         var named = Fsynced.then(() -> onDurable(number, position, whenDurable), failed);
-        var written = Fsynced.then(
-                () -> {
-                    file.close();
-                    disk.fsyncNames(context.lane(), named);
-                },
-                failed);
-        file.fsync(context.lane(), written);
+        FinalFsync.start(context.lane(), file, () -> disk.fsyncNames(context.lane(), named), failed);
         return true;
     }
 
@@ -202,7 +197,7 @@ public final class Checkpoints {
 
     /// Returns true, and counts a skipped checkpoint, if the disk has no room for a state of this size.
     public boolean skipIfDiskFull(long stateBytes) throws IOException {
-        if (disk.usableBytes() >= HEADER_BYTES + stateBytes + LEFT_FOR_THE_LOG_BYTES) return false;
+        if (disk.hasRoom(DiskPurpose.INDEX, HEADER_BYTES + stateBytes)) return false;
         context.meter().add(StorageMetric.CHECKPOINTS_PUT_OFF, 1);
         return true;
     }

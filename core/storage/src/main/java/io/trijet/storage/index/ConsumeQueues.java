@@ -61,14 +61,9 @@ public final class ConsumeQueues extends RunIndex {
     /// The number of entries that have not been written to an index file yet.
     private int pending;
 
-    private ConsumeQueues(
-            StorageContext context,
-            RunFiles files,
-            IndexConfig config,
-            IndexMemory memory,
-            Consumer<IOException> failed)
+    private ConsumeQueues(RunFiles files, IndexConfig config, IndexMemory memory, Consumer<IOException> failed)
             throws IOException {
-        super(context, files, config, memory, EntryLayout.BYTES, failed);
+        super(files, config, memory, EntryLayout.BYTES, failed);
         damage = new QueueDamage(this, queues, runs);
         runs.load(context.clock());
     }
@@ -89,7 +84,7 @@ public final class ConsumeQueues extends RunIndex {
             StorageContext context, IndexConfig config, IndexMemory memory, Consumer<IOException> failed)
             throws IOException {
         var files = RunFiles.open(context, DIRECTORY, MAGIC, QueueTable::dataBytes, failed);
-        var index = new ConsumeQueues(context, files, config, memory, failed);
+        var index = new ConsumeQueues(files, config, memory, failed);
         if (index.damage.dropUnrepaired()) {
             index.close();
             return open(context, config, memory, failed);
@@ -472,11 +467,7 @@ public final class ConsumeQueues extends RunIndex {
     public List<QueueEntry> getCached(QueueKey key, long queueOffset, int maxCount)
             throws IOException, ColdReadException {
         var found = new ArrayList<QueueEntry>(maxCount);
-        try {
-            CachedReads.attemptStep(() -> addEntries(key, queueOffset, maxCount, found));
-        } catch (ColdReadException cold) {
-            if (found.isEmpty()) throw cold;
-        }
+        CachedReads.attemptSome(found, some -> addEntries(key, queueOffset, maxCount, some));
         return found;
     }
 

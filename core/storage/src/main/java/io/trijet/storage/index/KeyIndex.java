@@ -46,14 +46,9 @@ public final class KeyIndex extends RunIndex {
     private long startPosition;
     private OlderKeys older = OlderKeys.NONE;
 
-    private KeyIndex(
-            StorageContext context,
-            RunFiles files,
-            IndexConfig config,
-            IndexMemory memory,
-            Consumer<IOException> failed)
+    private KeyIndex(RunFiles files, IndexConfig config, IndexMemory memory, Consumer<IOException> failed)
             throws IOException {
-        super(context, files, config, memory, KeyEntries.BYTES, failed);
+        super(files, config, memory, KeyEntries.BYTES, failed);
         for (var file : files.runs()) runs.add(new KeyRun(file, tuning));
     }
 
@@ -63,7 +58,7 @@ public final class KeyIndex extends RunIndex {
             StorageContext context, IndexConfig config, IndexMemory memory, Consumer<IOException> failed)
             throws IOException {
         var files = RunFiles.open(context, DIRECTORY, MAGIC, KeyRun::dataBytes, failed);
-        return new KeyIndex(context, files, config, memory, failed);
+        return new KeyIndex(files, config, memory, failed);
     }
 
     @Override

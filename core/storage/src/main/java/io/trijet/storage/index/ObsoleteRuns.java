@@ -19,8 +19,8 @@ final class ObsoleteRuns {
     private final Consumer<IOException> failed;
     /// The batches that are not durably deleted yet. The first is in progress.
     private final ArrayDeque<List<String>> batches = new ArrayDeque<>();
-    /// The number of calls of `stop`, each of which cancels the pending callbacks.
-    private int stopCount;
+    /// The number of times that `deleteNow` has overtaken the pending callbacks. Their failures still count.
+    private int completedCount;
 
     ObsoleteRuns(Disk disk, Lane lane, Consumer<IOException> failed) {
         this.disk = disk;
@@ -38,7 +38,7 @@ final class ObsoleteRuns {
     private void deleteFrom(int next) {
         var batch = batches.getFirst();
         if (next == batch.size()) afterFsync(this::endBatch);
-        else disk.delete(batch.get(next), lane, unlessStopped(() -> deleteFrom(next + 1)), failed);
+        else disk.delete(batch.get(next), lane, unlessCompleted(() -> deleteFrom(next + 1)), failed);
     }
 
     private void endBatch() {
@@ -48,13 +48,13 @@ final class ObsoleteRuns {
     }
 
     private void afterFsync(Runnable next) {
-        disk.fsyncNames(lane, Fsynced.then(unlessStopped(next)::run, failed));
+        disk.fsyncNames(lane, Fsynced.then(unlessCompleted(next)::run, failed));
     }
 
-    private Runnable unlessStopped(Runnable next) {
-        int before = stopCount;
+    private Runnable unlessCompleted(Runnable next) {
+        int before = completedCount;
         return () -> {
-            if (stopCount == before) next.run();
+            if (completedCount == before) next.run();
         };
     }
 
@@ -67,12 +67,7 @@ final class ObsoleteRuns {
             for (var name : batch) disk.delete(name);
             disk.fsyncNames();
         }
-        stop();
-    }
-
-    /// Leaves the remaining files to the next startup.
-    void stop() {
-        stopCount++;
+        completedCount++;
         batches.clear();
     }
 }

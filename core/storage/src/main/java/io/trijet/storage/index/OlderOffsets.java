@@ -2,7 +2,7 @@
 package io.trijet.storage.index;
 
 import io.trijet.environment.CachedReads;
-import io.trijet.environment.ColdReadException;
+import io.trijet.environment.NestedReads;
 import io.trijet.environment.ReadPriority;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -59,19 +59,10 @@ final class OlderOffsets {
             if (start == TopicStarts.OF_THE_LOG) return;
             for (var queue : queues.queuesOf(topic)) reads.add(() -> messages.firstOffset(queue.key(), start));
         });
-        if (newStarts.equals(prepared) && areCached(reads)) return true;
+        if (newStarts.equals(prepared) && CachedReads.runsIfCached(() -> reads.forEach(Runnable::run))) return true;
         prepared = newStarts;
-        return new ReadSteps<>(index, reads, ReadPriority.CLIENT, batch -> NestedReads.each(batch, Runnable::run))
-                .run(retry);
-    }
-
-    private static boolean areCached(List<Runnable> reads) {
-        try {
-            CachedReads.attemptStep(() -> reads.forEach(Runnable::run));
-            return true;
-        } catch (ColdReadException _) {
-            return false;
-        }
+        return new QueueBatches<>(index.context, reads, batch -> NestedReads.each(batch, Runnable::run))
+                .read(ReadPriority.CLIENT, retry);
     }
 
     List<QueueEntry> get(QueueKey queue, long queueOffset, int maxCount) {

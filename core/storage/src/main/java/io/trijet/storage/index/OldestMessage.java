@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
+import io.trijet.environment.NestedReads;
 import io.trijet.environment.ReadPriority;
 import java.io.IOException;
 import java.util.function.Predicate;
@@ -42,9 +43,8 @@ public final class OldestMessage {
         var included = queues.ranges().keySet().stream()
                 .filter(queue -> isIncluded.test(queue.topic()))
                 .toList();
-        var steps = new ReadSteps<>(
-                queues, included, ReadPriority.BACKGROUND, batch -> NestedReads.each(batch, this::visit));
-        if (steps.run(finish)) finish.run();
+        var batches = new QueueBatches<>(queues.context, included, batch -> NestedReads.each(batch, this::visit));
+        if (batches.read(ReadPriority.BACKGROUND, finish)) finish.run();
     }
 
     private void visit(QueueKey queue) throws IOException {

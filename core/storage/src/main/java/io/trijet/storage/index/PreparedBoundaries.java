@@ -2,7 +2,8 @@
 package io.trijet.storage.index;
 
 import io.trijet.environment.CachedReads;
-import io.trijet.environment.ColdReadException;
+import io.trijet.environment.Job;
+import io.trijet.environment.NestedReads;
 import io.trijet.environment.ReadPriority;
 import io.trijet.storage.StartupProgress;
 import java.io.IOException;
@@ -38,7 +39,8 @@ final class PreparedBoundaries {
             ToLongFunction<ConsumeQueue> positionOf,
             Runnable retry)
             throws IOException {
-        return new ReadSteps<>(index, plan(queues, positionOf), priority, batch -> find(index, batch)).run(retry);
+        return new QueueBatches<>(index.context, plan(queues, positionOf), batch -> find(index, batch))
+                .read(priority, retry);
     }
 
     /// Finds the boundaries within this task, if the caller may wait for the disk, as at startup.
@@ -48,7 +50,7 @@ final class PreparedBoundaries {
         if (CachedReads.mode() != CachedReads.Mode.BLOCK) return;
         var missing = plan(queues, positionOf);
         var progress = new StartupProgress(index.context.clock(), "finding the queue starts", missing.size(), "queues");
-        int batchItems = index.tuning.get(ReadSteps.BATCH_ITEMS);
+        int batchItems = index.tuning.get(QueueBatches.BATCH_ITEMS);
         try {
             for (int first = 0; first < missing.size(); first += batchItems) {
                 var batch = missing.subList(first, Math.min(missing.size(), first + batchItems));
@@ -64,15 +66,18 @@ final class PreparedBoundaries {
     /// round overlap. Progress does not depend on those threads.
     private void findBlocking(ConsumeQueues index, List<QueueBoundary> batch) throws DamagedRunException {
         for (var boundary : batch) boundary.locate(runs);
-        while (true) {
-            try {
-                CachedReads.attemptEach(batch, QueueBoundary::search);
-                return;
-            } catch (ColdReadException cold) {
-                cold.load(index.context.lane(), ReadPriority.CLIENT, () -> {});
-            }
-            for (var boundary : batch) boundary.probe();
-        }
+        while (!searchOrPrefetch(index, batch)) for (var boundary : batch) boundary.probe();
+    }
+
+    private static boolean searchOrPrefetch(ConsumeQueues index, List<QueueBoundary> batch) throws DamagedRunException {
+        boolean areFound = true;
+        for (var boundary : batch)
+            areFound &= Job.readOrPrefetch(index.context.lane(), ReadPriority.CLIENT, () -> {
+                        boundary.search();
+                        return boundary;
+                    })
+                    .isPresent();
+        return areFound;
     }
 
     /// Keeps only the boundaries that these queues need, and returns those that are yet to be found.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
+import io.trijet.environment.NestedReads;
 import io.trijet.environment.Tunable;
 import io.trijet.storage.record.CorruptRecordException;
 import java.io.IOException;

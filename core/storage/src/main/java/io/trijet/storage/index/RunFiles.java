@@ -3,6 +3,7 @@ package io.trijet.storage.index;
 
 import io.trijet.environment.Disk;
 import io.trijet.environment.Disk.Fsynced;
+import io.trijet.environment.DiskPurpose;
 import io.trijet.storage.StartupProgress;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.StorageMetric;
@@ -34,7 +35,6 @@ final class RunFiles implements AutoCloseable {
 
     private static final String DRAFT = "merging";
     private static final String NEXT = "writing";
-    private static final long LEFT_FOR_THE_LOG_BYTES = 256 << 10;
 
     private final StorageContext context;
     private final Disk disk;
@@ -58,7 +58,7 @@ final class RunFiles implements AutoCloseable {
     static RunFiles open(
             StorageContext context, String directory, int magic, RunFile.Layout layout, Consumer<IOException> failed)
             throws IOException {
-        var files = new RunFiles(context, context.disk().directory(directory), magic, failed);
+        var files = new RunFiles(context.withOwnScope(), context.disk().directory(directory), magic, failed);
         files.openAll(directory, layout);
         return files;
     }
@@ -116,6 +116,11 @@ final class RunFiles implements AutoCloseable {
         disk.delete(name);
     }
 
+    /// Returns the context of the index, whose scope `close` closes.
+    StorageContext context() {
+        return context;
+    }
+
     List<RunFile> runs() {
         return runs;
     }
@@ -138,7 +143,7 @@ final class RunFiles implements AutoCloseable {
     /// Returns true if the disk can hold an index file of this size and still leave a reserve for the log. The log
     /// has priority, because an index can be rebuilt from it.
     boolean hasRoom(long bytes) throws IOException {
-        return disk.usableBytes() >= bytes + LEFT_FOR_THE_LOG_BYTES;
+        return disk.hasRoom(DiskPurpose.INDEX, bytes);
     }
 
     /// Starts an index file for the log from `position` to `to`, which `add` makes part of the index. Only one may
@@ -263,7 +268,7 @@ final class RunFiles implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        obsolete.stop();
+        context.lane().close();
         for (var run : runs) run.close();
         runs.clear();
     }

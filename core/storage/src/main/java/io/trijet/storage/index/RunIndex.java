@@ -25,17 +25,10 @@ abstract class RunIndex implements LogIndex {
     final IndexMemory.Portion memory;
     private final int entryBytes;
     long position;
-    private boolean isClosed;
 
     /// Creates an index whose entries take `entryBytes` each on disk. `failed` is called once if the disk fails.
-    RunIndex(
-            StorageContext context,
-            RunFiles files,
-            IndexConfig config,
-            IndexMemory memory,
-            int entryBytes,
-            Consumer<IOException> failed) {
-        this.context = context;
+    RunIndex(RunFiles files, IndexConfig config, IndexMemory memory, int entryBytes, Consumer<IOException> failed) {
+        context = files.context();
         this.files = files;
         this.config = config;
         this.tuning = context.tuning();
@@ -92,7 +85,7 @@ abstract class RunIndex implements LogIndex {
 
     @Override
     public void trim() throws IOException {
-        if (isClosed) return;
+
         if (unstoredBytes() > maxUnstoredBytes()) {
             next.finishOrAbort();
             if (isRunDue()) begin();
@@ -144,13 +137,9 @@ abstract class RunIndex implements LogIndex {
         next.finish();
     }
 
-    final boolean isClosed() {
-        return isClosed;
-    }
-
     @Override
     public void close() {
-        isClosed = true;
+
         memory.close();
         try {
             merger.stop();

@@ -3,8 +3,10 @@ package io.trijet.storage.index;
 
 import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Disk.Fsynced;
-import io.trijet.environment.Lane.Timer;
+import io.trijet.environment.Job;
+import io.trijet.environment.Job.Next;
 import io.trijet.environment.ReadPriority;
+import io.trijet.environment.Scope;
 import io.trijet.environment.Tunable;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.StorageMetric;
@@ -42,14 +44,15 @@ final class RunMerger {
     private final Set<RunFile> damaged = new HashSet<>();
     private List<RunFile> old = List.of();
     private @Nullable RunDraft draft;
-    private @Nullable Timer timer;
-    private long attempt;
+    /// The scope of the current merge and of its fsync; closed if there is none.
+    private Scope merge;
 
     RunMerger(StorageContext context, RunFiles files, RunIndex index, Consumer<IOException> failed) {
         this.context = context;
         this.files = files;
         this.index = index;
         this.failed = failed;
+        merge = Scope.closedOn(context.lane());
     }
 
     /// Begins a merge if there is something to merge and none is running.
@@ -60,41 +63,34 @@ final class RunMerger {
         var range = MergeRule.next(settled.stream().map(RunFile::fileBytes).toList(), context.tuning());
         if (range.isEmpty()) return;
         old = List.copyOf(settled.subList(range.from(), range.until()));
-        attempt++;
-        runOrAbort(() -> {
-            if (!files.hasRoom(old.stream().mapToLong(RunFile::fileBytes).sum())) return;
-            draft = files.draft(old, old.getLast().to(), index.merged(old));
-            context.lane().post(nextStep());
-        });
-    }
-
-    /// Returns a task that continues the current merge. It cannot be cancelled, and another merge may have begun by
-    /// the time it runs.
-    private Runnable nextStep() {
-        long of = attempt;
-        return () -> {
-            if (of == attempt) step();
-        };
-    }
-
-    private interface Work {
-        void run() throws IOException;
-    }
-
-    /// Runs `work`, and aborts the merge if it fails. The merge is retried after the next file is written.
-    private void runOrAbort(Work work) {
         try {
-            work.run();
-        } catch (DamagedRunException e) {
+            if (files.hasRoom(old.stream().mapToLong(RunFile::fileBytes).sum())) begin();
+        } catch (IOException e) {
+            giveUp(e);
+        }
+    }
+
+    private void begin() throws IOException {
+        var writing = files.draft(old, old.getLast().to(), index.merged(old));
+        draft = writing;
+        merge = Scope.on(context.lane());
+        var job = Job.in(merge, "merging index files", ReadPriority.BACKGROUND, () -> step(writing))
+                .readingAhead(() -> context.tuned(READ_AHEAD_BYTES))
+                .whenUnreadable(this::giveUp);
+        merge.post(job::run);
+    }
+
+    /// Aborts a merge that has failed. It is retried after the next file is written.
+    private void giveUp(IOException why) {
+        if (why instanceof DamagedRunException e) {
             // The file stays. Queries that need the lost entries report the damage.
             LOG.error("damaged index file is not merged file={}", e.run().name());
             damaged.add(e.run());
-            abort();
             context.lane().post(this::maybeMerge);
-        } catch (IOException e) {
-            LOG.warn("merging index files failed, will retry later why={}", e.toString());
-            abort();
+        } else {
+            LOG.warn("merging index files failed, will retry later why={}", why.toString());
         }
+        abort();
     }
 
     /// Returns the files that may be merged: those after the last damaged file, except for the newest ones, whose
@@ -115,34 +111,19 @@ final class RunMerger {
         return draft == null ? 0 : old.size();
     }
 
-    private void pause() {
+    private Next step(RunDraft writing) throws IOException, ColdReadException {
+        if (writing.write(context.clock(), context.clock().nanos() + STEP_NANOS)) return pause();
+        var run = writing.end();
+        run.file().fsync(merge, Fsynced.then(() -> settle(run), failed));
+        return Next.DONE;
+    }
+
+    private Next pause() {
         boolean isBehind = files.runs().size() - files.runs().indexOf(old.getLast()) > context.tuned(BACKLOG_RUNS);
-        timer = context.lane().at(context.clock().nanos() + (isBehind ? STEP_NANOS : PAUSE_NANOS), this::step);
+        return new Next.At(context.clock().nanos() + (isBehind ? STEP_NANOS : PAUSE_NANOS));
     }
 
-    private void step() {
-        var writing = draft;
-        if (writing == null) return;
-        runOrAbort(() -> {
-            long untilNanos = context.clock().nanos() + STEP_NANOS;
-            try {
-                if (writing.write(context.clock(), untilNanos)) pause();
-                else finish(writing.end());
-            } catch (ColdReadException cold) {
-                cold.load(context.lane(), ReadPriority.BACKGROUND, context.tuned(READ_AHEAD_BYTES), nextStep());
-            }
-        });
-    }
-
-    private void finish(RunFile run) throws IOException {
-        long of = attempt;
-        run.file().fsync(context.lane(), Fsynced.then(() -> settle(run, of), why -> {
-            if (of == attempt) failed.accept(why);
-        }));
-    }
-
-    private void settle(RunFile run, long of) throws IOException {
-        if (of != attempt) return;
+    private void settle(RunFile run) throws IOException {
         var merged = old;
         forget();
         files.replace(merged, run);
@@ -171,8 +152,7 @@ final class RunMerger {
     }
 
     private void forget() {
-        attempt++;
-        if (timer != null) timer.cancel();
+        merge.close();
         draft = null;
         old = List.of();
     }

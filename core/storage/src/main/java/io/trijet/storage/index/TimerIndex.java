@@ -3,6 +3,9 @@ package io.trijet.storage.index;
 
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
+import io.trijet.environment.Job;
+import io.trijet.environment.Job.Next;
+import io.trijet.environment.NestedReads;
 import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.storage.StorageContext;
@@ -51,7 +54,9 @@ public final class TimerIndex extends RunIndex {
     private long begin;
     private long keptFrom;
     private long pending;
-    private boolean isLoading;
+    /// Moves the scan position past completed timers, so that a new leader need not. Nothing waits for this.
+    private final Job skipping =
+            Job.in(context.lane(), "skipping completed timers", ReadPriority.BACKGROUND, this::skipCompleted);
     /// The scan position in the index files: every stored timer below this key is completed or being delivered.
     private TimerKey passed = TimerKey.FIRST;
 
@@ -60,14 +65,9 @@ public final class TimerIndex extends RunIndex {
     /// it is not known yet.
     private @Nullable TimerKey first;
 
-    private TimerIndex(
-            StorageContext context,
-            RunFiles files,
-            IndexConfig config,
-            IndexMemory memory,
-            Consumer<IOException> failed)
+    private TimerIndex(RunFiles files, IndexConfig config, IndexMemory memory, Consumer<IOException> failed)
             throws IOException {
-        super(context, files, config, memory, TimerRun.BYTES, failed);
+        super(files, config, memory, TimerRun.BYTES, failed);
         for (var file : files.runs()) runs.add(new TimerRun(file));
         restore();
     }
@@ -78,7 +78,7 @@ public final class TimerIndex extends RunIndex {
             StorageContext context, IndexConfig config, IndexMemory memory, Consumer<IOException> failed)
             throws IOException {
         var files = RunFiles.open(context, DIRECTORY, MAGIC, TimerRun::dataBytes, failed);
-        return new TimerIndex(context, files, config, memory, failed);
+        return new TimerIndex(files, config, memory, failed);
     }
 
     @Override
@@ -165,7 +165,7 @@ public final class TimerIndex extends RunIndex {
     public void fedTo(long fed) throws IOException {
         assert fed >= position : fed + " below " + position;
         position = fed;
-        if (first == null && !isLoading) skipCompleted();
+        if (first == null) skipping.run();
         if (isRunDue()) {
             flush();
             merger.maybeMerge();
@@ -173,14 +173,9 @@ public final class TimerIndex extends RunIndex {
         account();
     }
 
-    /// Moves the scan position past completed timers, so that a new leader need not. Nothing waits for this.
-    private void skipCompleted() throws IOException {
-        try {
-            CachedReads.attemptStep(() -> findFirstWaiting(tuning.get(STEP_ENTRIES)));
-        } catch (ColdReadException cold) {
-            isLoading = true;
-            cold.load(context.lane(), ReadPriority.BACKGROUND, () -> isLoading = false);
-        }
+    private Next skipCompleted() throws IOException, ColdReadException {
+        CachedReads.attemptStep(() -> findFirstWaiting(tuning.get(STEP_ENTRIES)));
+        return Next.DONE;
     }
 
     @Override

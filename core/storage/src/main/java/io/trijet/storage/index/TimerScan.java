@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
+import io.trijet.environment.NestedReads;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -69,7 +69,7 @@ final class ArchiveBlockCache {
     private record Block(String object, long number) {}
 
     /// A failed read of an object: the reason, and the end of the backoff.
-    private record Rejection(String why, long untilNanos) {}
+    record Rejection(String message, long untilNanos) {}
 
     /// A requested byte range of an object. Read-ahead stops at `end`.
     record ObjectRange(String object, long position, long bytes, long end) {}
@@ -83,7 +83,7 @@ final class ArchiveBlockCache {
             KeptMessages kept,
             long segmentBytes,
             Consumer<String> whenReported) {
-        this.context = context;
+        this.context = context.withOwnScope();
         this.archive = archive;
         this.log = log;
         this.kept = kept;
@@ -95,11 +95,11 @@ final class ArchiveBlockCache {
 
     /// Returns the error of the object's last read if the object is still in its retry backoff, and otherwise
     /// empty.
-    Optional<String> rejection(String object) {
+    Optional<Rejection> rejection(String object) {
         while (!rejections.isEmpty()
                 && context.clock().nanos() - rejections.firstEntry().getValue().untilNanos >= 0)
             rejections.pollFirstEntry();
-        return Optional.ofNullable(rejections.get(object)).map(Rejection::why);
+        return Optional.ofNullable(rejections.get(object));
     }
 
     /// Returns the requested bytes if all are cached. Starts fetching any missing blocks and the read-ahead blocks.
@@ -152,7 +152,7 @@ final class ArchiveBlockCache {
         archive.get(wanted.object, position, bytes, context.lane(), new ObjectStorage.Callback<>() {
             @Override
             public void completed(MemorySegment result) {
-                if (!inFlight.remove(block)) return;
+                inFlight.remove(block);
                 if (result.byteSize() == bytes) take(block, result);
                 else reject(block.object, "it ends prematurely at " + (position + result.byteSize()));
                 notifyDeferred();
@@ -160,7 +160,7 @@ final class ArchiveBlockCache {
 
             @Override
             public void failed(IOException why) {
-                if (!inFlight.remove(block)) return;
+                inFlight.remove(block);
                 reject(block.object, String.valueOf(why.getMessage()));
                 notifyDeferred();
             }
@@ -230,8 +230,7 @@ final class ArchiveBlockCache {
 
     /// Discards the cache and abandons the fetches in flight, without notifying their readers.
     void close() {
-        inFlight.clear();
-        deferred.clear();
+        context.lane().close();
         discardBlocks();
     }
 

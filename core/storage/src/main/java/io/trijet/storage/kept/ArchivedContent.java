@@ -20,7 +20,7 @@ final class ArchivedContent implements ObjectStorage.Content {
     private KeptCheck check;
     private CRC32C index = new CRC32C();
     private volatile int indexChecksum;
-    private volatile Optional<String> fault = Optional.empty();
+    private volatile Optional<KeptFault> fault = Optional.empty();
 
     ArchivedContent(DiskFile file, KeptShape shape) {
         this.file = file;
@@ -38,8 +38,8 @@ final class ArchivedContent implements ObjectStorage.Content {
         return indexChecksum;
     }
 
-    /// Returns a description of the corruption found while reading the file, if any.
-    Optional<String> fault() {
+    /// Returns the corruption found while reading the file, if any.
+    Optional<KeptFault> fault() {
         return fault;
     }
 
@@ -55,7 +55,7 @@ final class ArchivedContent implements ObjectStorage.Content {
             // The archive's own thread reads the content, so no lane waits here.
             CachedReads.blockingStep(() -> file.read(position, target));
         } catch (IOException e) {
-            fault = Optional.of("it cannot be read at offset " + position + ": " + e.getMessage());
+            fault = Optional.of(KeptFault.unreadable(position, e));
             throw e;
         }
         index.update(check.part(target, shape.keysAt(), bytes()).asByteBuffer());

@@ -2,11 +2,14 @@
 package io.trijet.storage.kept;
 
 import io.trijet.environment.Disk.DiskFile;
-import io.trijet.environment.Disk.Fsynced;
 import io.trijet.environment.DiskPurpose;
+import io.trijet.environment.Job;
 import io.trijet.environment.ObjectStorage;
+import io.trijet.environment.ReadPriority;
+import io.trijet.environment.Scope;
 import io.trijet.environment.Tunable;
 import io.trijet.storage.CommitLog;
+import io.trijet.storage.FinalFsync;
 import io.trijet.storage.StorageContext;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
@@ -37,7 +40,8 @@ final class ArchivedIndex {
 
     private final CRC32C checksum = new CRC32C();
     private @Nullable DiskFile file;
-    private boolean isOver;
+    /// The scope of the download. Fsyncs complete outside it, because their failure must stop the node.
+    private final Scope download;
 
     /// Receives the result of the download. An aborted download reports nothing, unless its file was already
     /// renamed into place.
@@ -66,6 +70,8 @@ final class ArchivedIndex {
         this.archived = archived;
         this.outcome = outcome;
         listedEnd = log.writtenEnd();
+        download = Scope.on(kept.scope());
+        download.whenClosed(this::closeFile);
     }
 
     void start() {
@@ -77,10 +83,10 @@ final class ArchivedIndex {
     }
 
     private void get(long position, int bytes, Next next) {
-        archive.get(archived.object(), position, bytes, context.lane(), new ObjectStorage.Callback<>() {
+        archive.get(archived.object(), position, bytes, download, new ObjectStorage.Callback<>() {
             @Override
             public void completed(MemorySegment result) {
-                if (isOver) return;
+
                 try {
                     if (result.byteSize() == bytes) next.accept(result);
                     else fail("it ends prematurely at " + (position + result.byteSize()));
@@ -91,7 +97,7 @@ final class ArchivedIndex {
 
             @Override
             public void failed(IOException why) {
-                if (!isOver) fail(String.valueOf(why.getMessage()));
+                fail(String.valueOf(why.getMessage()));
             }
         });
     }
@@ -146,38 +152,32 @@ final class ArchivedIndex {
             return;
         }
         file = null;
-        target.fsync(
-                context.lane(),
-                Fsynced.then(
-                        () -> {
-                            target.close();
-                            kept.directory()
-                                    .read(
-                                            () -> !isOver,
-                                            () -> KeptHeader.ofWritten(kept.disk(), NAME),
-                                            this::nameOnceLogIsFsynced);
-                        },
-                        this::diskFailed));
+        FinalFsync.start(kept.scope(), target, this::fsynced, this::diskFailed);
+    }
+
+    private void fsynced() {
+        kept.directory()
+                .read(download::isOpen, () -> KeptHeader.ofWritten(kept.disk(), NAME), this::nameOnceLogIsFsynced);
     }
 
     /// Waits until the log is fsynced, and then renames the downloaded index into place, which discards the local
     /// copy of the messages. Without the wait, a crash could lose the only log record that says where the messages
     /// are archived.
     private void nameOnceLogIsFsynced(KeptHeader header) {
-        if (isOver) return;
-        try {
-            if (log.persistedEnd() >= listedEnd)
-                kept.directory().publish(NAME, sequence -> named(sequence, header), this::diskFailed);
-            else context.lane().at(context.clock().nanos() + POLL_NANOS, () -> nameOnceLogIsFsynced(header));
-        } catch (IOException e) {
-            diskFailed(e);
-        }
+        Job.in(download, "naming an archived index", ReadPriority.BACKGROUND, () -> {
+                    if (log.persistedEnd() < listedEnd)
+                        return new Job.Next.At(context.clock().nanos() + POLL_NANOS);
+                    kept.directory().publish(NAME, sequence -> named(sequence, header), this::diskFailed);
+                    return Job.Next.DONE;
+                })
+                .whenUnreadable(this::diskFailed)
+                .run();
     }
 
     /// Reports the finished file even if the download was aborted meanwhile, because the file now exists under its
     /// final name.
     private void named(long sequence, KeptHeader header) throws IOException {
-        isOver = true;
+        download.close();
         outcome.copied(sequence, header);
     }
 
@@ -192,11 +192,14 @@ final class ArchivedIndex {
     }
 
     boolean isOver() {
-        return isOver;
+        return !download.isOpen();
     }
 
     void abort() {
-        isOver = true;
+        download.close();
+    }
+
+    private void closeFile() {
         var open = file;
         file = null;
         if (open == null) return;

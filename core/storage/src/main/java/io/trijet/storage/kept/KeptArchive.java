@@ -175,7 +175,9 @@ public final class KeptArchive implements ArchivedRecords {
         throw new ArchivedRecordException(
                 place.record(),
                 "it is archived in " + object
-                        + rejection.map(why -> ", which cannot be read: " + why).orElse(""),
+                        + rejection
+                                .map(why -> ", which cannot be read: " + why.message())
+                                .orElse(""),
                 rejection.isEmpty());
     }
 
@@ -266,7 +268,7 @@ public final class KeptArchive implements ArchivedRecords {
         if (fault.isEmpty()) return;
         for (var file : kept.files().overlapping(upload.from, upload.to))
             if (!file.isArchived() && file.shape().wholeCrc() == upload.checksum)
-                kept.damage().found(file, fault.get());
+                kept.damage().found(file, fault.get().message());
     }
 
     /// Returns the end positions of some archived files whose messages have all expired, given each topic's start

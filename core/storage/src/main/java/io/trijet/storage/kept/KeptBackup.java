@@ -2,6 +2,7 @@
 package io.trijet.storage.kept;
 
 import io.trijet.environment.Disk;
+import io.trijet.environment.DiskPurpose;
 import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordLayout;
 import java.io.IOException;
@@ -165,7 +166,7 @@ public final class KeptBackup {
     private boolean download(
             Source source, KeptFetchRequest request, KeptFetchResponse.Piece first, LongConsumer copied)
             throws IOException {
-        if (disk.usableBytes() < first.total())
+        if (!disk.hasRoom(DiskPurpose.RESCUE, first.total()))
             throw new IOException("the destination disk is full: free up space on it");
         disk.delete(KeptExchange.NAME);
         try (var target = disk.create(KeptExchange.NAME, 0)) {

@@ -57,17 +57,17 @@ final class KeptCheck {
         return bytes.asSlice(begin, end - begin);
     }
 
-    /// Returns a description of the file's corruption, or empty if it is intact. All bytes must have been added.
+    /// Returns the file's corruption, or empty if it is intact. All bytes must have been added.
     ///
     /// A file that holds only the index of archived records does not contain that index's checksum. Unless
     /// `indexChecksum` supplies it, only the header and trailer are verified.
-    Optional<String> fault(KeptShape shape, OptionalInt indexChecksum) {
+    Optional<KeptFault> fault(KeptShape shape, OptionalInt indexChecksum) {
         assert isDone() : "only " + position + " of " + fileBytes + " bytes were checked";
         var frame = shape.encode();
-        if (head.mismatch(frame) >= 0 || tail.mismatch(frame) >= 0) return Optional.of("one of its frames is damaged");
+        if (head.mismatch(frame) >= 0 || tail.mismatch(frame) >= 0) return Optional.of(KeptFault.FRAME);
         boolean isSound = fileBytes == shape.fileBytes()
                 ? (int) between.getValue() == shape.wholeCrc()
                 : indexChecksum.isEmpty() || (int) afterHead.getValue() == indexChecksum.getAsInt();
-        return isSound ? Optional.empty() : Optional.of("its checksum does not match");
+        return isSound ? Optional.empty() : Optional.of(KeptFault.CHECKSUM);
     }
 }

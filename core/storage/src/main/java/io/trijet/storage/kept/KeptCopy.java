@@ -5,8 +5,6 @@ import io.trijet.environment.CachedReads;
 import io.trijet.environment.Clock;
 import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Disk.DiskFile;
-import io.trijet.environment.Lane;
-import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
 import io.trijet.storage.Log;
@@ -17,7 +15,6 @@ import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordReader;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
@@ -61,9 +58,6 @@ final class KeptCopy {
     private CopyOrder order;
     /// The files that this copy replaces, until their messages have been added to `order`.
     private @Nullable RewrittenOffsets rewritten;
-
-    /// The cold reads that the copy does not wait for. They keep the disk busy while earlier records are copied.
-    private List<ColdReadException> laterReads = List.of();
 
     private long readAheadBytes;
     private long from;
@@ -169,11 +163,9 @@ final class KeptCopy {
         return order.peek() == null;
     }
 
-    /// Loads the cold read at which `plan` or `step` has stopped, with read-ahead, and then runs `retry`.
-    void load(ColdReadException cold, Lane lane, Runnable retry) {
-        cold.load(lane, ReadPriority.BACKGROUND, readAheadBytes, retry);
-        for (var later : laterReads) later.load(lane, ReadPriority.BACKGROUND, readAheadBytes, () -> {});
-        laterReads = List.of();
+    /// Returns the read-ahead for the cold read at which `plan` or `step` has stopped.
+    long readAheadBytes() {
+        return readAheadBytes;
     }
 
     /// Returns the disk space that the next file may need, including its index.
@@ -223,11 +215,7 @@ final class KeptCopy {
 
     private void copy(CopyOrder.Message message, KeptDraft out) throws IOException, ColdReadException {
         var entry = message.entry();
-        try {
-            if (entry.record() != lastRecord) copyRecord(entry, out);
-        } catch (ColdReadException cold) {
-            throw withNextRecords(cold);
-        }
+        if (entry.record() != lastRecord) copyRecord(entry, out);
         lastRecord = entry.record();
         out.message(message.queue(), message.queueOffset(), entry);
     }
@@ -248,32 +236,31 @@ final class KeptCopy {
     }
 
     private Log.LogView view(QueueEntry entry) throws IOException, ColdReadException {
-        int bytes = (int) (entry.position() + entry.size() - entry.record());
-        return CachedReads.attempt(() -> log.transientView(entry.record(), bytes));
+        var cached = CachedReads.ifCached(() -> read(entry));
+        if (cached.isPresent()) return cached.get();
+        attemptNextRecords();
+        return CachedReads.attempt(() -> read(entry));
+    }
+
+    private Log.LogView read(QueueEntry entry) throws CorruptRecordException {
+        return log.transientView(entry.record(), (int) (entry.position() + entry.size() - entry.record()));
     }
 
     /// Extends the cold read of the next record to the records after it.
-    private ColdReadException withNextRecords(ColdReadException first) throws IOException {
+    private void attemptNextRecords() throws ColdReadException {
         var spans = order.spans();
         // The records of a kept file are adjacent, however far apart they were in the log.
-        if (spans.firsts().getFirst().record() < log.startPosition()) {
-            readAheadBytes = kept.tuning().get(RECORDS_AHEAD_BYTES);
-            return first;
+        boolean isKept = spans.firsts().getFirst().record() < log.startPosition();
+        readAheadBytes = isKept ? kept.tuning().get(RECORDS_AHEAD_BYTES) : spans.bytes();
+        if (!isKept) CachedReads.attemptOverlapping(spans.firsts(), this::touch);
+    }
+
+    private void touch(QueueEntry entry) {
+        try {
+            read(entry).close();
+        } catch (CorruptRecordException _) {
+            // The copy handles the damage when it reaches the record.
         }
-        readAheadBytes = spans.bytes();
-        var reads = new ArrayList<>(List.of(first));
-        for (var entry : spans.firsts().subList(1, spans.firsts().size())) {
-            try {
-                view(entry).close();
-            } catch (ColdReadException cold) {
-                reads.add(cold);
-            } catch (CorruptRecordException _) {
-                // The copy handles the damage when it reaches the record.
-            }
-        }
-        int awaitedCount = Math.ceilDiv(reads.size(), 2);
-        laterReads = reads.subList(awaitedCount, reads.size());
-        return ColdReadException.of(reads.subList(0, awaitedCount));
     }
 
     /// Finishes the file, which must then be fsynced and given its final name.

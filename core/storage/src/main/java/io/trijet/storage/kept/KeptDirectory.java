@@ -2,11 +2,13 @@
 package io.trijet.storage.kept;
 
 import io.trijet.environment.CachedReads;
-import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Disk;
 import io.trijet.environment.Disk.Fsynced;
-import io.trijet.environment.Lane;
+import io.trijet.environment.DiskPurpose;
+import io.trijet.environment.Job;
+import io.trijet.environment.Job.Next;
 import io.trijet.environment.ReadPriority;
+import io.trijet.environment.Scope;
 import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
 import java.io.IOException;
@@ -32,13 +34,11 @@ final class KeptDirectory {
 
     static final Pattern FILE_NAME = Pattern.compile("[0-9]{20}");
 
-    /// The free space that a file system may need to create an empty file.
-    private static final long MARKER_BYTES = 1 << 16;
     /// The read-ahead for searches in a file's index, which visit one queue after another.
     private static final Tunable INDEX_AHEAD_BYTES = new Tunable("KeptDirectory.INDEX_AHEAD_BYTES", 256 << 10, 0);
 
     private final Disk disk;
-    private final Lane lane;
+    private final Scope lane;
     private final int readAheadBytes;
     /// The deletions and what waits for them. The first is in progress, and calls `next` when it is done.
     private final ArrayDeque<Runnable> pending = new ArrayDeque<>();
@@ -47,14 +47,13 @@ final class KeptDirectory {
     private long nextSequence;
     private long clearedBelow;
     private long discardedCount;
-    private boolean isClosed;
 
     /// Continues with the result of a read.
     interface Then<T> {
         void accept(T result) throws IOException;
     }
 
-    KeptDirectory(Disk disk, Lane lane, Tuning tuning) {
+    KeptDirectory(Disk disk, Scope lane, Tuning tuning) {
         readAheadBytes = tuning.get(INDEX_AHEAD_BYTES);
         this.disk = disk;
         this.lane = lane;
@@ -66,7 +65,7 @@ final class KeptDirectory {
     }
 
     private void fail(IOException why) {
-        if (!isClosed) Objects.requireNonNull(failureListener).accept(why);
+        Objects.requireNonNull(failureListener).accept(why);
     }
 
     /// Makes sure that new files get at least this sequence number.
@@ -83,19 +82,14 @@ final class KeptDirectory {
     }
 
     /// Passes the result of `read` to `then`, at once if its data is cached. Gives up when `isWanted` turns false.
-    <T> void read(BooleanSupplier isWanted, CachedReads.Read<T, IOException> read, Then<T> then) throws IOException {
-        if (isClosed || !isWanted.getAsBoolean()) return;
-        try {
-            then.accept(CachedReads.attempt(read));
-        } catch (ColdReadException cold) {
-            cold.load(lane, ReadPriority.BACKGROUND, readAheadBytes, () -> {
-                try {
-                    read(isWanted, read, then);
-                } catch (IOException e) {
-                    fail(e);
-                }
-            });
-        }
+    <T> void read(BooleanSupplier isWanted, CachedReads.Read<T, IOException> read, Then<T> then) {
+        Job.in(lane, "reading a kept file", ReadPriority.BACKGROUND, () -> {
+                    if (isWanted.getAsBoolean()) then.accept(CachedReads.attempt(read));
+                    return Next.DONE;
+                })
+                .readingAhead(() -> readAheadBytes)
+                .whenUnreadable(this::fail)
+                .run();
     }
 
     /// Deletes a file whose name is never used again.
@@ -130,7 +124,7 @@ final class KeptDirectory {
     }
 
     private boolean isFull() throws IOException {
-        return disk.usableBytes() < MARKER_BYTES;
+        return !disk.hasRoom(DiskPurpose.METADATA, 0);
     }
 
     /// Deletes files until a marker fits, and returns false if it does not although none is left. Blocks.
@@ -176,14 +170,6 @@ final class KeptDirectory {
 
     private void next() {
         pending.remove();
-        if (!isClosed && !pending.isEmpty()) pending.element().run();
-    }
-
-    boolean isClosed() {
-        return isClosed;
-    }
-
-    void close() {
-        isClosed = true;
+        if (!pending.isEmpty()) pending.element().run();
     }
 }

@@ -2,10 +2,9 @@
 package io.trijet.storage.kept;
 
 import io.trijet.environment.Disk.DiskFile;
-import io.trijet.environment.Disk.Fsynced;
 import io.trijet.environment.DiskPurpose;
 import io.trijet.storage.CommitLog;
-import io.trijet.storage.StorageContext;
+import io.trijet.storage.FinalFsync;
 import io.trijet.storage.record.RecordLayout;
 import java.io.IOException;
 import java.util.List;
@@ -27,10 +26,10 @@ public final class KeptExchange {
 
     private static final long NO_FILE = -1;
 
-    private final StorageContext context;
     private final CommitLog log;
     private final KeptMessages kept;
     private final Shard shard;
+    private final KeptSender sender;
     private final Consumer<IOException> failed;
     /// The file that is being received; null if there is none.
     private @Nullable IncomingFile incoming;
@@ -83,7 +82,7 @@ public final class KeptExchange {
         final KeptFetchResponse.Piece first;
         final DiskFile file;
         final KeptCheck check;
-        /// True once the final fsync has started. Its callback closes the file.
+        /// True once the final fsync has started. `FinalFsync` then closes the file.
         boolean isEnding;
 
         IncomingFile(KeptFetchResponse.Piece first, DiskFile file) {
@@ -103,12 +102,12 @@ public final class KeptExchange {
     }
 
     /// Creates the exchange. `failed` is called once if the disk fails: the node must then stop.
-    public KeptExchange(
-            StorageContext context, CommitLog log, KeptMessages kept, Shard shard, Consumer<IOException> failed) {
-        this.context = context;
+    public KeptExchange(CommitLog log, KeptMessages kept, Shard shard, Consumer<IOException> failed) {
+
         this.log = log;
         this.kept = kept;
         this.shard = shard;
+        sender = new KeptSender(log, kept, shard);
         this.failed = failed;
         kept.directory().onFailure(failed);
     }
@@ -119,7 +118,7 @@ public final class KeptExchange {
     /// no replica has a more recent log than this one. Safe to abort (`CachedReads`).
     public KeptFetchResponse handleFetch(KeptFetchRequest request, int maxBytes, boolean isCurrent) throws IOException {
         if (request.point().record() >= log.writtenEnd()) return new KeptFetchResponse.Whole(0);
-        return next(request, maxBytes, isCurrent);
+        return sender.next(request, maxBytes, isCurrent);
     }
 
     /// Handles a fetch request from one of this leader's followers, whose term must not be higher than the
@@ -129,55 +128,8 @@ public final class KeptExchange {
     /// simply be ahead, but a follower must have diverged, and is told to fetch everything again.
     public KeptFetchResponse handleFollowerFetch(KeptFetchRequest request, int maxBytes) throws IOException {
         return request.until() <= log.writtenEnd()
-                ? next(request, maxBytes, true)
+                ? sender.next(request, maxBytes, true)
                 : handleFetch(request, maxBytes, true);
-    }
-
-    private KeptFetchResponse next(KeptFetchRequest request, int maxBytes, boolean isCurrent) throws IOException {
-        if (isIncomplete()) return new KeptFetchResponse.Whole(0);
-        if (request.point().record() >= 0 && kept.isAwaited(request.point().record()))
-            return new KeptFetchResponse.Whole(0);
-        if (!isKnown(request.point()))
-            return isDamagedAt(request.point().record())
-                    ? new KeptFetchResponse.Whole(0)
-                    : new KeptFetchResponse.Unknown();
-        for (int index = kept.files().indexFrom(request.point().end());
-                index < kept.files().size();
-                index++) {
-            var next = kept.files().get(index);
-            if (isReplaced(next)) continue;
-            boolean isSame = next.sequence() == request.file() && request.offset() < next.bytes();
-            long from = isSame ? request.offset() : 0;
-            return kept.piece(next, from, maxBytes)
-                    .<KeptFetchResponse>map(
-                            bytes -> new KeptFetchResponse.Piece(next.sequence(), next.bytes(), from, bytes))
-                    .orElse(new KeptFetchResponse.Whole(0));
-        }
-        return new KeptFetchResponse.Whole(shard.isFetchableBelow(request.until(), isCurrent) ? request.until() : 0);
-    }
-
-    /// Returns true if newer files have replaced all messages of `file`. Such a file must not be sent, because the
-    /// receiver would overwrite newer data with it.
-    private boolean isReplaced(KeptFile file) {
-        return !file.isArchived() && kept.extents().areAllReplaced(file);
-    }
-
-    /// Returns true if this replica has the record that `point` identifies, with the same checksum. Each record
-    /// includes its predecessor's checksum, so all earlier records then match too.
-    private boolean isKnown(KeptPoint point) {
-        if (point.record() < 0) return true;
-        if (!log.holds(point.record())) return false;
-        try (var view = log.peek(point.record(), RecordLayout.HEADER_BYTES)) {
-            return view.bytes().byteSize() == RecordLayout.HEADER_BYTES
-                    && RecordLayout.position(view.bytes(), 0) == point.record()
-                    && RecordLayout.crc(view.bytes(), 0) == point.crc();
-        }
-    }
-
-    /// Returns true if `position` is in a damaged file, so that the local record there cannot be compared with the
-    /// requester's.
-    private boolean isDamagedAt(long position) {
-        return kept.fileAt(position).filter(kept.damage()::has).isPresent();
     }
 
     // ---- Repairing
@@ -348,11 +300,10 @@ public final class KeptExchange {
 
     private void finish(IncomingFile whole, Purpose purpose, Consumer<ReceiveResult> outcome) {
         whole.isEnding = true;
-        whole.file.fsync(context.lane(), Fsynced.then(() -> fsynced(whole, purpose, outcome), failed));
+        FinalFsync.start(kept.scope(), whole.file, () -> fsynced(whole, purpose, outcome), failed);
     }
 
-    private void fsynced(IncomingFile whole, Purpose purpose, Consumer<ReceiveResult> outcome) throws IOException {
-        whole.file.close();
+    private void fsynced(IncomingFile whole, Purpose purpose, Consumer<ReceiveResult> outcome) {
         kept.directory().read(() -> incoming == whole, () -> KeptHeader.read(kept.disk(), NAME), header -> {
             incoming = null;
             if (header.isPresent()) use(header.get(), whole.check, purpose, outcome);
@@ -389,7 +340,7 @@ public final class KeptExchange {
                         .isPresent();
     }
 
-    private void store(KeptHeader file, long from, Optional<String> fault, Consumer<ReceiveResult> outcome)
+    private void store(KeptHeader file, long from, Optional<KeptFault> fault, Consumer<ReceiveResult> outcome)
             throws IOException {
         storingCount++;
         Runnable stored = () -> {
@@ -400,7 +351,7 @@ public final class KeptExchange {
         kept.directory().publish(NAME, sequence -> add(sequence, file, from, fault, stored), failed);
     }
 
-    private void add(long sequence, KeptHeader header, long from, Optional<String> fault, Runnable stored)
+    private void add(long sequence, KeptHeader header, long from, Optional<KeptFault> fault, Runnable stored)
             throws IOException {
         var shape = header.shape();
         kept.add(sequence, header, Math.min(from, shape.from()), shard::keptMessagesChanged, () -> {
@@ -411,8 +362,8 @@ public final class KeptExchange {
         });
     }
 
-    private void added(KeptFile file, Optional<String> fault) {
-        fault.ifPresent(why -> kept.damage().found(file, "it arrived damaged from every member: " + why));
+    private void added(KeptFile file, Optional<KeptFault> fault) {
+        fault.ifPresent(why -> kept.damage().found(file, "it arrived damaged from every member: " + why.message()));
         LOG.info(
                 "kept messages received from={} to={} bytes={} file={}",
                 file.from(),

@@ -3,9 +3,9 @@ package io.trijet.storage.kept;
 
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.Disk;
+import io.trijet.environment.Scope;
 import io.trijet.environment.Tuning;
 import io.trijet.storage.OlderRecords;
-import io.trijet.storage.SectorSalvage;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.StorageMetric;
 import io.trijet.storage.index.DraftPermits;
@@ -80,8 +80,8 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
     /// which messages can be searched.
     public static KeptMessages open(StorageContext context, KeyReader keyReader, IndexMemory memory)
             throws IOException {
-        var kept = new KeptMessages(context, keyReader, memory);
-        new KeptRecovery(context, kept).run();
+        var kept = new KeptMessages(context.withOwnScope(), keyReader, memory);
+        new KeptRecovery(kept.context, kept).run();
         kept.measure();
         return kept;
     }
@@ -110,6 +110,11 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
             disk.fsyncNames();
         }
         isIncomplete = now;
+    }
+
+    /// Returns the scope of all work on the kept files, which `close` closes.
+    Scope scope() {
+        return context.lane();
     }
 
     Disk disk() {
@@ -198,7 +203,7 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
     /// `added` runs after that.
     void add(long sequence, KeptHeader header, long from, Consumer<Set<String>> changed, Runnable added)
             throws IOException {
-        if (directory.isClosed()) return;
+
         if (directory.isCleared(sequence)) {
             directory.discard(KeptFile.name(sequence));
             added.run();
@@ -317,30 +322,6 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         return files.at(position);
     }
 
-    /// Returns true if the record at `position` is archived and cannot be read yet.
-    boolean isAwaited(long position) {
-        if (fileAt(position).filter(KeptFile::isArchived).isEmpty()) return false;
-        try {
-            record(position);
-            return false;
-        } catch (CorruptRecordException e) {
-            return e instanceof ArchivedRecordException;
-        }
-    }
-
-    /// Reads a chunk of a file to send to another replica. Damaged files are sent too: the receiver detects the
-    /// damage and may need the intact parts. Returns empty for the damaged index of an archived file, which a
-    /// receiver cannot always verify.
-    Optional<MemorySegment> piece(KeptFile file, long offset, int maxBytes) {
-        var piece = MemorySegment.ofArray(new byte[(int) Math.min(maxBytes, file.bytes() - offset)]);
-        SectorSalvage.read(reader(file)::read, offset, piece);
-        scrub.sending(file, offset, piece);
-        return damage.has(file)
-                        && indexChecksum(file.shape(), file.isArchived()).isPresent()
-                ? Optional.empty()
-                : Optional.of(piece);
-    }
-
     /// Durably removes all files. They leave the disk in the background, or at the next start.
     void clear() throws IOException {
         if (files.isEmpty() && !directory.isDeleting()) return;
@@ -405,7 +386,7 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
 
     @Override
     public void close() {
-        directory.close();
+        context.lane().close();
         cache.close();
     }
 }

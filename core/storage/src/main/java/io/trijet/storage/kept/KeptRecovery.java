@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.kept;
 
-import io.trijet.environment.CachedReads;
-import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Disk;
+import io.trijet.environment.Job;
 import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.storage.DataDirectory;
@@ -83,14 +82,12 @@ final class KeptRecovery {
 
     private void prefetch(String name) {
         try {
-            CachedReads.attemptStep(() -> {
+            Job.readOrPrefetch(context.lane(), ReadPriority.CLIENT, () -> {
                 try (var file = disk.open(name)) {
                     long bytes = Math.min(file.size(), tableBytes + SLACK_BYTES);
-                    KeptReader.read(file, file.size() - bytes, bytes);
+                    return KeptReader.read(file, file.size() - bytes, bytes);
                 }
             });
-        } catch (ColdReadException cold) {
-            cold.load(context.lane(), ReadPriority.CLIENT, () -> {});
         } catch (IOException _) {
             // Opening the file reports the error, if it matters.
         }

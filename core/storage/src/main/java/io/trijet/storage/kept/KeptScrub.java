@@ -106,7 +106,7 @@ final class KeptScrub implements ScrubbedFiles {
             reader.read(offset, piece);
             add(file, scan.check, piece);
         } catch (IOException e) {
-            kept.damage().found(file, "it cannot be read at offset " + offset + ": " + e.getMessage());
+            kept.damage().found(file, KeptFault.unreadable(offset, e).message());
         }
         return piece.byteSize();
     }
@@ -115,7 +115,7 @@ final class KeptScrub implements ScrubbedFiles {
         check.add(piece);
         if (!check.isDone()) return;
         check.fault(file.shape(), kept.indexChecksum(file.shape(), file.isArchived()))
-                .ifPresent(why -> kept.damage().found(file, why));
+                .ifPresent(why -> kept.damage().found(file, why.message()));
     }
 
     /// Verifies a chunk, starting at `offset`, that is about to be sent. Replicas fetch a file sequentially, so any

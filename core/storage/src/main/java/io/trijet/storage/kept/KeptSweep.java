@@ -2,6 +2,8 @@
 package io.trijet.storage.kept;
 
 import io.trijet.environment.ColdReadException;
+import io.trijet.environment.Job;
+import io.trijet.environment.Job.Next;
 import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.storage.StorageContext;
@@ -18,8 +20,8 @@ final class KeptSweep {
     private final KeptMessages kept;
     private final int overlap;
     private final Visitor visitor;
+    private final Job job;
     private long position;
-    private boolean isRunning;
 
     interface Visitor {
         /// Examines consecutive files. Returns false to stop the sweep.
@@ -32,30 +34,21 @@ final class KeptSweep {
         this.kept = kept;
         this.overlap = overlap;
         this.visitor = visitor;
+        job = Job.in(kept.scope(), "visiting kept files", ReadPriority.BACKGROUND, this::step);
     }
 
     void start() {
-        if (!isRunning) step();
+        if (!job.isActive()) job.run();
     }
 
-    private void step() {
-        if (kept.directory().isClosed()) return;
+    private Next step() throws ColdReadException {
         int count = context.tuned(STEP_FILES);
         var files = kept.files().from(position, count + overlap);
         boolean isLast = files.isEmpty() || files.getLast() == kept.files().getLast();
-        isRunning = true;
-        try {
-            isRunning = visitor.visit(files);
-        } catch (ColdReadException cold) {
-            cold.load(context.lane(), ReadPriority.BACKGROUND, this::step);
-            return;
-        }
-        if (isLast) {
-            position = 0;
-            isRunning = false;
-        } else if (isRunning) {
-            position = files.get(count - 1).to();
-            context.lane().at(context.clock().nanos() + PAUSE_NANOS, this::step);
-        }
+        boolean continues = visitor.visit(files);
+        if (isLast) position = 0;
+        if (isLast || !continues) return Next.DONE;
+        position = files.get(count - 1).to();
+        return new Next.At(context.clock().nanos() + PAUSE_NANOS);
     }
 }

@@ -2,13 +2,8 @@
 package io.trijet.storage.kept;
 
 import io.trijet.environment.ColdReadException;
-import io.trijet.environment.Disk.DiskFile;
-import io.trijet.environment.Disk.Fsynced;
-import io.trijet.environment.DiskPurpose;
-import io.trijet.environment.Lane.Timer;
 import io.trijet.storage.CommitLog;
 import io.trijet.storage.StorageContext;
-import io.trijet.storage.StorageMetric;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.record.ArchivedRecordException;
 import io.trijet.storage.record.CorruptRecordException;
@@ -33,12 +28,6 @@ import org.slf4j.LoggerFactory;
 public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MessageKeeper.class);
 
-    /// The duration of one copy step, after which the event loop serves its clients.
-    private static final long STEP_NANOS = Duration.ofNanos(250_000).toNanos();
-
-    /// The interval at which a copy checks whether it may write its next file.
-    private static final long PERMIT_POLL_NANOS = Duration.ofMillis(5).toNanos();
-
     /// The interval between repair attempts while a file is damaged.
     private static final long REPAIR_INTERVAL_NANOS = Duration.ofMillis(500).toNanos();
 
@@ -47,11 +36,9 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     private final ConsumeQueues queues;
     private final KeptMessages kept;
     private final KeptCopy.Sources sources;
+    private final KeptCopier copier;
     private final KeptSweep expiry;
     private final KeptSweep compaction;
-    private final Consumer<IOException> failed;
-    /// The copy in progress; null if there is none.
-    private @Nullable KeptCopy copying;
 
     private long keptTo;
     /// True while the consume queues are empty because their state is still being fetched from the leader.
@@ -61,11 +48,9 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     /// the copy is not repeated for each request.
     private Shared shared = new Shared(0, Set.of());
 
-    /// The damaged file that `copying` is rewriting; null if no repair is in progress.
+    /// The damaged file that `copier` is rewriting; null if no repair is in progress.
     private @Nullable KeptFile repairing;
 
-    /// The timer of the next repair attempt; null if none is scheduled.
-    private @Nullable Timer repairTimer;
     /// True if files may be repaired or deleted. Both drop expired messages, so they must wait until
     /// `deleteUnserved` has run with the topics' current retention.
     private boolean mayRepair;
@@ -73,7 +58,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     /// False if the consume queues may have been replaced since `compact` was called.
     private boolean mayCompact;
 
-    private boolean isFullReported;
+    private boolean isRepairScheduled;
 
     /// The position of the first log record that could not be copied; -1 if there is none.
     private long unreadable = -1;
@@ -106,8 +91,9 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
         this.log = log;
         this.queues = queues;
         this.kept = kept;
-        this.failed = failed;
+
         sources = new KeptCopy.Sources(log, queues, kept, KeptCopy.Sizes.of(segmentBytes, context.tuning()));
+        copier = new KeptCopier(context, sources, new Obstacles(), failed);
         expiry = new KeptSweep(context, kept, 0, this::deleteExpired);
         compaction = new KeptSweep(context, kept, context.tuned(KeptCompactionRule.NEIGHBOURS), this::compactAmong);
         kept.directory().onFailure(failed);
@@ -154,36 +140,15 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     /// known at once that there is nothing to copy.
     private boolean copy(Set<String> topics, long to, Runnable whenDone) {
         if (topics.isEmpty()) return true;
-        if (copying != null) return false;
-        var copy = KeptCopy.ofLog(sources, topics, to);
-        copying = copy;
-        return plan(copy, whenDone, whenDone);
+        if (copier.isCopying()) return false;
+        return start(KeptCopy.ofLog(sources, topics, to), whenDone, whenDone);
     }
 
-    /// Looks for the first messages of a copy, and then starts it. Returns true if there are none. If only a later
-    /// step finds that out, it runs `whenEmpty`. It writes nothing, so it may run within an attempt.
-    private boolean plan(KeptCopy copy, Runnable whenEmpty, Runnable whenDone) {
-        Runnable next = () -> {
-            if (copying == copy && plan(copy, whenEmpty, whenDone)) whenEmpty.run();
-        };
-        try {
-            switch (copy.plan(context.clock(), context.clock().nanos() + STEP_NANOS)) {
-                case UNFINISHED -> context.lane().yieldThen(next);
-                case READY -> context.lane().yieldThen(() -> continueCopy(copy, whenDone));
-                case STALE -> drop();
-                case EMPTY -> {
-                    copying = null;
-                    return true;
-                }
-            }
-        } catch (ColdReadException cold) {
-            copy.load(cold, context.lane(), next);
-        } catch (CorruptRecordException e) {
-            defer(e);
-        } catch (IOException e) {
-            failed.accept(e);
-        }
-        return false;
+    private boolean start(KeptCopy copy, Runnable whenEmpty, Runnable whenDone) {
+        return copier.start(copy, whenEmpty, () -> {
+            unreadable = -1;
+            whenDone.run();
+        });
     }
 
     /// Returns true if another replica can fetch from `kept/` all long-retention messages below `position`.
@@ -242,15 +207,8 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     private void abortCopy() {
         mayCompact = false;
         shared = new Shared(0, Set.of());
-        var copy = copying;
-        copying = null;
         repairing = null;
-        if (copy == null) return;
-        try {
-            copy.abort();
-        } catch (IOException e) {
-            failed.accept(e);
-        }
+        copier.abort();
     }
 
     /// Starts deleting the files whose messages have all expired.
@@ -276,9 +234,10 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     }
 
     private void repairSoon() {
-        if (repairTimer != null || !mayRepair || kept.damage().damaged().isEmpty()) return;
-        repairTimer = context.lane().at(context.clock().nanos() + REPAIR_INTERVAL_NANOS, () -> {
-            repairTimer = null;
+        if (isRepairScheduled || !mayRepair || kept.damage().damaged().isEmpty()) return;
+        isRepairScheduled = true;
+        kept.scope().at(context.clock().nanos() + REPAIR_INTERVAL_NANOS, () -> {
+            isRepairScheduled = false;
             repair();
             repairSoon();
         });
@@ -286,7 +245,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
 
     /// Rewrites a damaged file from its intact parts and from the copies of other replicas.
     private void repair() {
-        if (copying != null || !mayRepair || !knowsTopics()) return;
+        if (copier.isCopying() || !mayRepair || !knowsTopics()) return;
         // A file from another replica may extend beyond the consume queues, which determine the messages to
         // copy.
         var damaged = kept.damage().nextToRewrite(queues.position());
@@ -303,56 +262,42 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     }
 
     private boolean compactAmong(List<KeptFile> files) throws ColdReadException {
-        if (copying != null || !mayCompact || !knowsTopics()) return false;
+        if (copier.isCopying() || !mayCompact || !knowsTopics()) return false;
         var waste = KeptCompactionRule.find(KeptLoads.of(sources, files), sources.sizes(), context.tuning());
         if (!waste.isEmpty()) rewrite(files.subList(waste.first(), waste.end()));
         return waste.isEmpty();
     }
 
     private void rewrite(List<KeptFile> files) {
-        assert copying == null : "rewrite of " + files.getFirst().path() + " during another copy";
-        var copy = KeptCopy.ofFiles(sources, files);
-        copying = copy;
         Runnable delete = () -> {
             repairing = null;
             kept.delete(files);
         };
-        if (plan(copy, delete, () -> repairing = null)) delete.run();
+        if (start(KeptCopy.ofFiles(sources, files), delete, () -> repairing = null)) delete.run();
     }
 
     @Override
     public void close() {
-        mayRepair = false;
-        if (repairTimer != null) repairTimer.cancel();
+
         drop();
         kept.close();
     }
 
-    private void continueCopy(KeptCopy copy, Runnable whenDone) {
-        if (copying != copy) return;
-        try {
-            if (!copy.tryAcquirePermit()) {
-                context.lane().at(context.clock().nanos() + PERMIT_POLL_NANOS, () -> continueCopy(copy, whenDone));
-            } else if (!log.hasRoom(DiskPurpose.COPY, copy.maxBytes())) {
-                context.meter().add(StorageMetric.KEPT_PUT_OFF, 1);
-                if (!isFullReported)
-                    LOG.error("not enough disk space for messages with a longer retention than the log,"
-                            + " so log deletion is paused: free some space, or lower the retention of topics,"
-                            + " which deletes older messages");
-                isFullReported = true;
-                // An earlier copy stays valid. Its deletion may be pending, and there is no room to repeat it.
-                abortCopy();
-            } else if (copy.step(context.clock(), context.clock().nanos() + STEP_NANOS)) {
-                context.lane().yieldThen(() -> continueCopy(copy, whenDone));
-            } else {
-                fsync(copy, copy.end(), whenDone);
-            }
-        } catch (ColdReadException cold) {
-            copy.load(cold, context.lane(), () -> continueCopy(copy, whenDone));
-        } catch (CorruptRecordException e) {
-            defer(e);
-        } catch (IOException e) {
-            failed.accept(e);
+    private final class Obstacles implements KeptCopier.Obstacles {
+        @Override
+        public void stale() {
+            drop();
+        }
+
+        @Override
+        public void diskFull() {
+            // An earlier copy stays valid. Its deletion may be pending, and there is no room to repeat it.
+            abortCopy();
+        }
+
+        @Override
+        public void corrupt(CorruptRecordException damage) {
+            defer(damage);
         }
     }
 
@@ -377,44 +322,5 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
             if (unreadable < log.startPosition()) unreadable = damage.position();
         }
         drop();
-    }
-
-    private void fsync(KeptCopy copy, DiskFile file, Runnable whenDone) {
-        file.fsync(context.lane(), Fsynced.then(() -> fsynced(copy, file, whenDone), failed));
-    }
-
-    private void fsynced(KeptCopy copy, DiskFile file, Runnable whenDone) throws IOException {
-        file.close();
-        var directory = kept.directory();
-        directory.read(
-                () -> copying == copy,
-                () -> KeptHeader.ofWritten(kept.disk(), KeptDraft.NAME),
-                header ->
-                        directory.publish(KeptDraft.NAME, sequence -> named(copy, sequence, header, whenDone), failed));
-    }
-
-    private void named(KeptCopy copy, long sequence, KeptHeader header, Runnable whenDone) throws IOException {
-        var name = KeptFile.name(sequence);
-        if (copying != copy) {
-            // An aborted copy's file would otherwise stay unchecked and be loaded at the next startup.
-            kept.directory().discard(name);
-            return;
-        }
-        var shape = header.shape();
-        isFullReported = false;
-        context.meter().add(StorageMetric.KEPT_FILES_WRITTEN, 1);
-        LOG.info("messages kept from={} to={} bytes={} file={}", shape.from(), shape.to(), shape.fileBytes(), name);
-        kept.add(sequence, header, shape.from(), queues::olderChanged, () -> added(copy, whenDone));
-    }
-
-    private void added(KeptCopy copy, Runnable whenDone) {
-        if (copying != copy) return;
-        if (copy.isDone()) {
-            copying = null;
-            unreadable = -1;
-            whenDone.run();
-        } else {
-            continueCopy(copy, whenDone);
-        }
     }
 }

@@ -55,20 +55,23 @@ public final class RecordReader {
         if (next == bytes.byteSize()) return false;
         var fault = RecordCheck.structure(bytes, next, base + next);
         if (fault.isEmpty() && verifier != null) fault = checkContent(verifier);
-        if (fault.isPresent()) throw new CorruptRecordException(base + next, fault.get());
+        if (fault.isPresent())
+            throw new CorruptRecordException(base + next, fault.get().message());
         kind = RecordKind.of(RecordLayout.kind(bytes, next)).orElseThrow();
         offset = next;
         next = offset + size();
         return true;
     }
 
-    private Optional<String> checkContent(Verifier with) {
+    private Optional<RecordFault> checkContent(Verifier with) {
         int size = (int) RecordLayout.aligned(RecordLayout.length(bytes, next));
         int computed = RecordLayout.checksum(with.scratch(), with.buffer(), (int) next, size);
         int stored = RecordLayout.crc(bytes, next);
-        if (computed != stored) return Optional.of(RecordCheck.wrongChecksum(stored, computed));
+        if (computed != stored) return Optional.of(RecordFault.wrongChecksum(stored, computed));
         boolean chained = offset < 0 || RecordLayout.previous(bytes, next) == crc();
-        return chained ? Optional.empty() : RecordCheck.wrongChain(RecordLayout.previous(bytes, next), crc());
+        return chained
+                ? Optional.empty()
+                : Optional.of(RecordFault.wrongChain(RecordLayout.previous(bytes, next), crc()));
     }
 
     public RecordKind kind() {

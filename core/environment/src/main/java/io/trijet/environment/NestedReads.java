@@ -1,21 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.trijet.storage.index;
+package io.trijet.environment;
 
-import io.trijet.environment.CachedReads;
-import io.trijet.environment.ColdReadException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/// Combines the reads of an index method whose caller may be within `CachedReads.attempt`. Outside an attempt they
+/// Combines the reads of a method whose caller may be within `CachedReads.attempt`. Outside an attempt they
 /// are ordinary reads.
-final class NestedReads {
+public final class NestedReads {
     private NestedReads() {}
 
     /// Reads independent items. If some are cold, aborts the caller's attempt with all of them, so that they are
     /// loaded in parallel.
-    static <T> void each(Collection<T> items, CachedReads.ItemRead<T, IOException> read) throws IOException {
+    public static <T> void each(Collection<T> items, CachedReads.ItemRead<T, IOException> read) throws IOException {
         if (items.size() < 2 || CachedReads.mode() != CachedReads.Mode.ABORT) {
             for (T item : items) read.read(item);
             return;
@@ -29,13 +27,13 @@ final class NestedReads {
 
     /// Returns the results that `read` adds to a list. A cold read aborts the caller's attempt only if there is
     /// none yet, so that no result is lost.
-    static <T> List<T> untilCold(CachedReads.ItemRead<List<T>, IOException> read) throws IOException {
+    public static <T> List<T> untilCold(CachedReads.ItemRead<List<T>, IOException> read) throws IOException {
         var results = new ArrayList<T>();
         try {
-            if (CachedReads.mode() == CachedReads.Mode.ABORT) CachedReads.attemptStep(() -> read.read(results));
+            if (CachedReads.mode() == CachedReads.Mode.ABORT) CachedReads.attemptSome(results, read);
             else read.read(results);
         } catch (ColdReadException cold) {
-            if (results.isEmpty()) throw abort(cold);
+            throw abort(cold);
         }
         return results;
     }
