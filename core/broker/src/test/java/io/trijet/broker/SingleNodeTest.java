@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.broker.log.LogChecksum;
-import io.trijet.broker.request.RequestProcessor;
+import io.trijet.broker.request.RequestInbox;
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.cluster.config.BrokerLimits;
 import io.trijet.cluster.config.Limit;
@@ -422,7 +422,7 @@ class SingleNodeTest {
 
         var numbers = new ArrayList<Integer>();
         // The headers take the place of one.
-        int fitting = RequestProcessor.MAX_HANDED_OVER_BYTES.standard() / body.length() - 1;
+        int fitting = RequestInbox.MAX_HANDED_OVER_BYTES.standard() / body.length() - 1;
         for (int i = 0; i <= fitting; i++) numbers.add(client.sendMessage("T", 0, body, MessageProperties.NONE));
         assertThat(client.sendMessage("T", "small").code()).isZero();
         var codes = numbers.stream().map(number -> client.await(number).code()).toList();

@@ -66,9 +66,9 @@ public enum MemoryHolder {
     HANDLED_REQUESTS(REQUESTS, kibibytes(128).perShard()),
     /// Requests of other types that are too large to wait uncounted.
     OVERSIZED_REQUESTS(REQUESTS, kibibytes(128).perShard()),
-    /// Requests that wait between two steps.
-    PAUSED_REQUESTS(REQUESTS, kibibytes(128).perShard()),
-    /// The partial results of those requests.
+    /// All other requests that wait in a shard. They are small, and are not rejected.
+    SMALL_REQUESTS(REQUESTS),
+    /// The partial results of requests that wait between two steps.
     PARTIAL_RESULTS(REQUESTS, mebibytes(2).perShard().strict()),
     /// The responses to pulls that are being built.
     PULL_RESPONSES(REQUESTS),
@@ -86,7 +86,7 @@ public enum MemoryHolder {
     CLIENT_PUSHES(REQUESTS, mebibytes(1)),
     /// The headers of replies that wait for their client's confirmation.
     REPLY_HEADERS(REQUESTS, mebibytes(4)),
-    /// Requests for long lists, and the list that is being encoded.
+    /// The long list that is being encoded.
     LISTS(REQUESTS),
     /// Responses whose size depends on what clients have stored, while they are encoded.
     ENCODED_RESPONSES(REQUESTS, mebibytes(1).strict()),

@@ -243,7 +243,10 @@ public final class ReplicaHandle implements ShardEndpoint {
     /// Runs an operator's read-only query on the shard's lane. An exception fails only the query, not the node.
     private void query(Object request, Runnable whenFailed, Consumer<RequestSteps> firstStep) {
         var guard = replica.guard().stepsOf(request, whenFailed);
-        post(() -> guard.execute(() -> firstStep.accept(replica.paused().stepsOfQuery(guard, whenFailed))), whenFailed);
+        post(
+                () -> guard.execute(
+                        () -> firstStep.accept(replica.requests().room().stepsOfQuery(guard, whenFailed))),
+                whenFailed);
     }
 
     /// Runs a query that makes one large, sequential read, which yields to those of clients.

@@ -14,7 +14,6 @@ import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.Appender;
 import io.trijet.shard.feature.Feature;
 import io.trijet.shard.log.TopicRetention;
-import io.trijet.shard.request.PausedRequests;
 import io.trijet.shard.request.RequestGuard;
 import io.trijet.shard.state.SharedCatalog;
 import io.trijet.shard.state.StateMachine;
@@ -52,7 +51,6 @@ final class ShardReplica implements Replication.Listener {
     private final IndexBacklog backlog;
     private final ShardPublisher publisher;
     private final RequestGuard guard;
-    private final PausedRequests paused;
     private final RequestProcessor requests;
     private final ViewPublisher views;
     private Leadership leadership = new Leadership.Following(0, Optional.empty());
@@ -76,7 +74,6 @@ final class ShardReplica implements Replication.Listener {
         backlog = new IndexBacklog(context, parts.indexer(), services.node().detector());
         publisher = new ShardPublisher(parts);
         guard = new RequestGuard(context.lane(), appender::appendCount);
-        paused = new PausedRequests(context, services.storage().log(), services.leadership(), this::isServing);
         requests = new RequestProcessor(
                 context,
                 services.leadership(),
@@ -87,7 +84,6 @@ final class ShardReplica implements Replication.Listener {
                 services.node().clients().memberships(),
                 parts.handlers(),
                 guard,
-                paused,
                 this::isServing,
                 () -> isRebuilding,
                 parts.indexer()::position,
@@ -103,10 +99,6 @@ final class ShardReplica implements Replication.Listener {
 
     RequestGuard guard() {
         return guard;
-    }
-
-    PausedRequests paused() {
-        return paused;
     }
 
     /// Returns true while this replica is new, and the leader stands in for it. Thread-safe.

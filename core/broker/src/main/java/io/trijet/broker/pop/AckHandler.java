@@ -12,7 +12,9 @@ import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.account.UnfinishedDeliveries;
 import io.trijet.shard.append.AppendListener;
+import io.trijet.shard.append.Write;
 import io.trijet.shard.feature.Feature;
+import io.trijet.shard.request.Completion;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.state.Delivery;
@@ -177,8 +179,9 @@ public final class AckHandler implements Feature {
         boolean isProposed = parts.machine()
                 .propose(
                         new StateChange.Acknowledged(messages.subList(from, messages.size())),
-                        outcome -> requests.forEach(each ->
-                                each.exchange.endStored(outcome, LOST, () -> each.exchange.answer(each.result))));
+                        outcome -> requests.forEach(each -> new Completion(
+                                        Write.ACK, each.exchange, () -> each.exchange.answer(each.result))
+                                .reported(outcome)));
         if (isProposed) messages.forEach(pops::ended);
         else requests.forEach(each -> each.exchange.abandon(LOST));
     }
@@ -222,8 +225,8 @@ public final class AckHandler implements Feature {
                 .propose(
                         new StateChange.InvisibleUntil(
                                 List.of(new GroupDelivery(message.group(), message.queue(), after))),
-                        outcome -> exchange.endStored(
-                                outcome, LOST, () -> exchange.answer(new Result.Invisible(popped, invisible))));
+                        new Completion(
+                                Write.ACK, exchange, () -> exchange.answer(new Result.Invisible(popped, invisible))));
         if (isProposed) pops.visibleAt(new PendingPop.Key(change.group(), change.topic()), due);
         else exchange.answer(parts.leadership().notLeader());
         if (isProposed && change.invisibleMillis() == 0) dropIfDeleted(message);

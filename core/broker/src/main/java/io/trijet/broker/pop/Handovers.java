@@ -7,9 +7,12 @@ import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.BatchAck;
 import io.trijet.protocol.message.ReceiptHandle;
+import io.trijet.protocol.text.InvalidValue;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
+import io.trijet.shard.append.Write;
+import io.trijet.shard.request.Completion;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RemoteClientConnection;
 import io.trijet.shard.state.Delivery;
@@ -37,8 +40,6 @@ final class Handovers {
 
     /// The age from which an offer is late: normally it is confirmed long before.
     private static final long LATE_MILLIS = Delivery.OFFER_MILLIS / 5;
-
-    private static final String LOST = "leadership was lost while offers were being confirmed";
 
     private final ShardContext context;
     private final PopParts parts;
@@ -102,7 +103,7 @@ final class Handovers {
 
     /// Confirms offers. Messages that are acknowledged, confirmed or delivered again meanwhile are skipped.
     void confirm(Request.ConfirmOffers request, Exchange exchange) {
-        if (exchange.rejectIfPresent(ResponseCode.INVALID_PARAMETER, fault(request))) return;
+        if (exchange.rejectIfPresent(fault(request).map(Response::invalid))) return;
         if (!parts.leadership().isHere()) {
             exchange.answer(parts.leadership().notLeader());
             return;
@@ -115,13 +116,14 @@ final class Handovers {
         else store(List.copyOf(confirmed), exchange);
     }
 
-    private static Optional<String> fault(Request.ConfirmOffers request) {
+    private static Optional<InvalidValue> fault(Request.ConfirmOffers request) {
         if (!PopRules.isInvisibleTime(request.invisibleMillis()))
-            return Optional.of(PopRules.invisibleTimeFault(request.invisibleMillis()));
+            return Optional.of(new InvalidValue(PopRules.invisibleTimeFault(request.invisibleMillis())));
         long count = 0;
         for (var entry : request.batch().entries()) count += entry.messages().cardinality();
         return count > MAX_CONFIRMED
-                ? Optional.of("the request confirms " + count + " messages; the maximum is " + MAX_CONFIRMED)
+                ? Optional.of(new InvalidValue(
+                        "the request confirms " + count + " messages; the maximum is " + MAX_CONFIRMED))
                 : Optional.empty();
     }
 
@@ -138,7 +140,7 @@ final class Handovers {
         boolean isProposed = parts.machine()
                 .propose(
                         new StateChange.InvisibleUntil(confirmed),
-                        outcome -> exchange.endStored(outcome, LOST, () -> exchange.answer(Response.ok())));
+                        new Completion(Write.POP_CONFIRMATION, exchange, () -> exchange.answer(Response.ok())));
         if (!isProposed) exchange.answer(parts.leadership().notLeader());
     }
 

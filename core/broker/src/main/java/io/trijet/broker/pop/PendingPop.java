@@ -25,7 +25,7 @@ record PendingPop(
     /// The minimum time that a pop may spend searching for matching messages, even if its poll time is zero.
     private static final long MIN_SEARCH_NANOS = Duration.ofMillis(250).toNanos();
 
-    private static final int FIXED_BYTES = 448;
+    private static final int FIXED_BYTES = 456;
 
     /// The group and topic of a pop. Pops with the same key compete for the same messages.
     record Key(String group, String topic) {}

@@ -7,28 +7,23 @@ import io.trijet.cluster.BrokerMetric;
 import io.trijet.cluster.config.Limit;
 import io.trijet.controller.group.SubscriptionGroups;
 import io.trijet.dispatch.access.AccessControl;
-import io.trijet.environment.Tunable;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
-import io.trijet.protocol.Result;
 import io.trijet.protocol.body.Subscription;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.Leadership;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.append.AppendListener;
-import io.trijet.shard.append.AppendOutcome;
+import io.trijet.shard.append.Write;
 import io.trijet.shard.feature.Feature;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.state.RetryQueues;
-import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateChange.GroupOffset;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.shard.state.StateProposals;
 import io.trijet.storage.index.QueueKey;
 import java.time.Duration;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Handles pops: gives each consumer messages that no other member of its group holds, or lets it wait for some. A
@@ -38,8 +33,8 @@ import org.jspecify.annotations.Nullable;
 /// sent once it is committed. Waiting pops are served in arrival order, when new messages arrive and when the invisible
 /// time of popped ones expires.
 public final class PopHandler implements Feature {
-    /// The maximum number of start offsets per record, chosen to keep the record small even with the longest names.
-    private static final Tunable MAX_STARTS = new Tunable("PopHandler.MAX_STARTS", 1024, 1);
+    private static final Response LATE = Response.reject(
+            ResponseCode.POLLING_FULL, "earlier pops have held the memory for messages for too long; try again");
 
     private final PopParts parts;
     private final ShardContext context;
@@ -52,11 +47,10 @@ public final class PopHandler implements Feature {
     private final WaitingPops waiting;
     private final PopMemory memory;
     private final Handovers handovers;
-    private final int maxStarts;
+    private final PopAnswers answers;
     private boolean isDraining;
 
     public PopHandler(ShardContext context, PopParts parts, SubscriptionGroups groups) {
-        maxStarts = context.tuned(MAX_STARTS);
         this.context = context;
         this.parts = parts;
         this.groups = groups;
@@ -64,10 +58,11 @@ public final class PopHandler implements Feature {
         machine = parts.machine();
         dead = new DeadDeliveries(context, parts, groups, this::ended);
         offsets = new PopOffsets(parts);
-        waiting = new WaitingPops(context, parts, new Resumption());
-        source = new PopSource(context, parts, offsets, dead, waiting);
-        memory = new PopMemory(context, this::serveDeferred);
         handovers = new Handovers(context, parts);
+        answers = new PopAnswers(context, parts, offsets, handovers);
+        waiting = new WaitingPops(context, parts, new Resumption(), answers);
+        source = new PopSource(context, parts, offsets, dead, waiting);
+        memory = new PopMemory(context, this::serveDeferred, pop -> answers.rejectAsTooMany(pop, LATE));
     }
 
     @Override
@@ -121,7 +116,6 @@ public final class PopHandler implements Feature {
         var tooEarly = parts.level().rejection(FeatureLevel.POP, "POP consumers");
         if (exchange.rejectIfPresent(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly)) return;
         if (request.isOffer() && handovers.rejectsOffer(exchange)) return;
-        exchange.keepOnly(exchange.request().content(), exchange.request().fields());
         var topic = parts.topics().find(request.topic());
         var group = groups.find(request.group());
         long now = context.clock().nanos();
@@ -130,8 +124,8 @@ public final class PopHandler implements Feature {
                 context.meter().add(BrokerMetric.PULLS_REFUSED, 1);
                 exchange.reject(code, why);
             }
-            case PullAdmission.Admitted(var _, var filter) ->
-                serve(new PendingPop(
+            case PullAdmission.Admitted(var _, var filter) -> {
+                var pop = new PendingPop(
                         group != null && group.orderly() ? request.inOrder() : request,
                         filter,
                         exchange,
@@ -139,7 +133,11 @@ public final class PopHandler implements Feature {
                         now + holdNanos(request, exchange),
                         now,
                         onlyReports,
-                        false));
+                        false);
+                exchange.keepOnly(
+                        exchange.request().content(), exchange.request().fields(), pop.roughBytes());
+                serve(pop);
+            }
         }
     }
 
@@ -180,7 +178,7 @@ public final class PopHandler implements Feature {
             return true;
         }
         if (memory.isFull() && !pop.onlyReports()) {
-            memory.defer(pop).ifPresent(why -> tooMany(pop, why));
+            memory.defer(pop).ifPresent(why -> answers.rejectAsTooMany(pop, why));
             return true;
         }
         long begunNanos = context.clock().nanos();
@@ -189,12 +187,12 @@ public final class PopHandler implements Feature {
         var outcome = source.step(search, mayTakeNew, parts.timers().clock().wallMillis());
         switch (outcome) {
             case Outcome.Found(var batch) -> deliver(pop, batch, begunNanos);
-            case Outcome.Available() -> whenStarted(pop, () -> answer(pop, true, false));
-            case Outcome.Unstarted() -> start(pop);
-            case Outcome.NotLeading() -> rejectAsFollower(pop.exchange());
+            case Outcome.Available() -> answers.respondAvailable(pop);
+            case Outcome.Unstarted() -> answers.start(pop, () -> serve(pop));
+            case Outcome.NotLeading() -> answers.rejectAsFollower(pop);
             case Outcome.Unfinished() -> pause(search);
             case Outcome.Cold() -> awaitLoad(search.pop(), isStale);
-            case Outcome.NoRoom(var why) -> tooMany(pop, why);
+            case Outcome.NoRoom(var why) -> answers.rejectAsTooMany(pop, why);
             case Outcome.Exhausted() -> {
                 if (mayTakeNew) await(pop, isStale);
                 else pop.exchange().reject(ResponseCode.SYSTEM_BUSY, rejectNew(group));
@@ -218,65 +216,9 @@ public final class PopHandler implements Feature {
         parts.traffic().statistics().redelivered(request.group(), batch.redeliveredCount());
         context.meter().add(BrokerMetric.MESSAGES_OUT, batch.count());
         context.meter().add(BrokerMetric.MESSAGE_BYTES_OUT, batch.bytes());
-        var change = batch.change();
-        var takeBack = handovers.begin(pop.exchange(), change.deliveries());
-        var answer = whenStored(pop, () -> {
-            if (handovers.keep(change.deliveries())) pop.exchange().answer(batch.result(source.left(request)));
-            else respondEmpty(pop);
-        });
-        AppendListener waiter = outcome -> {
-            memory.release(batch.bytes());
-            if (outcome == AppendOutcome.UNKNOWN) takeBack.run();
-            answer.reported(outcome);
-        };
-        if (propose(pop, change, waiter)) memory.hold(batch.bytes());
+        memory.hold(pop, batch);
+        answers.deliver(pop, batch, () -> source.left(request));
         waiting.visibleAt(pop.key(), batch.dueMillis());
-    }
-
-    private static void answer(PendingPop query, boolean hasMessage, boolean isFull) {
-        query.exchange().answer(new Result.Available(hasMessage, isFull));
-    }
-
-    /// Assigns the group's start offsets. They are committed before the pop is served, because a new leader could
-    /// otherwise start the group at later offsets.
-    private void start(PendingPop pop) {
-        if (isRejectedForMemory(pop)) return;
-        offsets.findStarts(pop.request(), memory.holdUntilCalled(pop, starts -> {
-            if (starts.isPresent()) pop.exchange().guard(() -> start(pop, starts.get()));
-            else
-                pop.exchange()
-                        .reject(
-                                ResponseCode.SYSTEM_BUSY,
-                                "the start offset of group " + pop.request().group() + " in topic "
-                                        + pop.request().topic()
-                                        + " depends on a broker name that is not responding; try again");
-        }));
-    }
-
-    /// Rejects a pop that has no room to wait for its group's start offsets, and returns true if so. The response
-    /// is an error also for a notification, because "no message" must not precede the commit of those offsets.
-    private boolean isRejectedForMemory(PendingPop pop) {
-        return pop.exchange().rejectIfPresent(ResponseCode.SYSTEM_BUSY, memory.startRejection(pop));
-    }
-
-    private void start(PendingPop pop, List<GroupOffset> starts) {
-        var fault = machine.fault(
-                pop.request().group(), starts.stream().map(GroupOffset::queue).toList());
-        if (pop.exchange().rejectIfPresent(ResponseCode.SYSTEM_BUSY, fault)) return;
-        int from = 0;
-        // Only the last record needs a listener: if an earlier one is rejected, so is the last.
-        for (; starts.size() - from > maxStarts; from += maxStarts)
-            machine.propose(
-                    new StateChange.OffsetsCommitted(starts.subList(from, from + maxStarts)), AppendListener.NOBODY);
-        var last = new StateChange.OffsetsCommitted(starts.subList(from, starts.size()));
-        propose(pop, last, whenStored(pop, () -> serve(pop)));
-    }
-
-    /// Proposes a state change for the pop. If this node is not the leader, rejects the pop and returns false.
-    private boolean propose(PendingPop pop, StateChange change, AppendListener listener) {
-        if (parts.appender().isOpen()) return machine.propose(change, memory.holdUntilReported(pop, listener));
-        rejectAsFollower(pop.exchange());
-        return false;
     }
 
     private @Nullable Response rejection(PendingPop pop) {
@@ -288,7 +230,8 @@ public final class PopHandler implements Feature {
         var fault = PopRules.rejection(request, groups.find(group), topic);
         if (fault != null) return Response.reject(fault.code(), fault.why());
         // Messages that were popped now would use up an attempt without reaching the consumer.
-        if (parts.leadership().lacksReplica() && offsets.mayStartLater(request)) return uncommittedStart(request);
+        if (!parts.leadership().admits(Write.POP_START) && offsets.mayStartLater(request))
+            return PopAnswers.uncommittedStart(request);
         return access.revoked(pop.access(), pop.exchange().request()).orElse(null);
     }
 
@@ -317,90 +260,29 @@ public final class PopHandler implements Feature {
         return count;
     }
 
-    /// Returns a listener that runs `then` even if only this node has stored the record, because losing a delivery
-    /// only repeats it. Losing a start offset can skip messages, so the pop fails while that is possible.
-    private AppendListener whenStored(PendingPop pop, Runnable then) {
-        var exchange = pop.exchange();
-        return outcome -> exchange.endStored(outcome, "leadership was lost while messages were being popped", () -> {
-            if (outcome == AppendOutcome.SAFE || !offsets.mayStartLater(pop.request())) then.run();
-            else exchange.answer(uncommittedStart(pop.request()));
-        });
-    }
-
-    private static Response uncommittedStart(Request.Pop pop) {
-        return Response.reject(
-                ResponseCode.SERVICE_NOT_AVAILABLE,
-                "the start offset of group " + pop.group() + " in topic " + pop.topic()
-                        + " is not fsynced or replicated yet; try again");
-    }
-
-    private void rejectAsFollower(Exchange exchange) {
-        exchange.answer(parts.leadership().notLeader());
-    }
-
     private void pause(PopSearch search) {
         if (search.pop().searchDeadlineNanos() - context.clock().nanos() <= 0) {
-            giveUp(search.pop());
+            answers.giveUp(search.pop());
             waiting.wakeWaiting(search.pop().key());
         } else if (isDraining) search.pop().exchange().reroute();
-        else waiting.pause(search).ifPresent(why -> tooMany(search.pop(), why));
+        else waiting.pause(search).ifPresent(why -> answers.rejectAsTooMany(search.pop(), why));
     }
 
     /// Parks a pop that found only cold messages. If `isStale`, their load may have completed during its search.
     private void awaitLoad(PendingPop pop, boolean isStale) {
-        if (pop.searchDeadlineNanos() - context.clock().nanos() <= 0) giveUp(pop);
+        if (pop.searchDeadlineNanos() - context.clock().nanos() <= 0) answers.giveUp(pop);
         else if (isDraining) pop.exchange().reroute();
-        else waiting.awaitLoad(pop).ifPresent(why -> tooMany(pop, why));
+        else waiting.awaitLoad(pop).ifPresent(why -> answers.rejectAsTooMany(pop, why));
         if (isStale) waiting.wakeWaiting(pop.key());
-    }
-
-    /// Ends a search at its deadline, because messages popped after the client's timeout would use up an attempt.
-    /// Loads continue, for the group's next pop.
-    private void giveUp(PendingPop pop) {
-        if (pop.hasMetCold() && pop.isShortPoll()) {
-            context.meter().add(BrokerMetric.REQUESTS_BUSY, 1);
-            pop.exchange()
-                    .reject(ResponseCode.SYSTEM_BUSY, "the next messages are still being read from disk; try again");
-        } else respondEmpty(pop);
     }
 
     /// Parks a pop that found no messages. If some may have arrived during its search (`isStale`), wakes the
     /// longest-waiting pop to search again.
     private void await(PendingPop pop, boolean isStale) {
-        if (pop.deadlineNanos() - context.clock().nanos() <= 0) respondEmpty(pop);
+        if (pop.deadlineNanos() - context.clock().nanos() <= 0) answers.respondEmpty(pop);
         else if (isDraining) pop.exchange().reroute();
-        else waiting.await(pop).ifPresent(why -> tooMany(pop, why));
+        else waiting.await(pop).ifPresent(why -> answers.rejectAsTooMany(pop, why));
         if (isStale) waiting.wakeWaiting(pop.key());
-    }
-
-    private void tooMany(PendingPop pop, String why) {
-        context.meter().add(BrokerMetric.PULLS_TOO_MANY, 1);
-        if (pop.onlyReports()) answer(pop, false, true);
-        else pop.exchange().reject(ResponseCode.POLLING_FULL, why);
-    }
-
-    private void respondEmpty(PendingPop pop) {
-        parts.traffic().missed();
-        whenStarted(pop, () -> {
-            if (pop.onlyReports()) answer(pop, false, false);
-            else pop.exchange().reject(ResponseCode.POLLING_TIMEOUT, "no message yet");
-        });
-    }
-
-    /// Runs `answer` once the group's start offsets are committed, whichever request proposed them. Otherwise a new
-    /// leader could choose later start offsets, and the group would miss messages that were sent after this
-    /// response.
-    private void whenStarted(PendingPop pop, Runnable answer) {
-        if (!offsets.isStarting(pop.request())) {
-            answer.run();
-        } else if (!parts.appender().isOpen()) {
-            rejectAsFollower(pop.exchange());
-        } else if (!parts.pending().hasRoom(0)) {
-            pop.exchange().answer(StateProposals.OVERLOADED);
-        } else if (!isRejectedForMemory(pop)) {
-            machine.flushOffsets();
-            parts.appender().whenSafe(memory.holdUntilReported(pop, whenStored(pop, answer)));
-        }
     }
 
     /// Schedules a wake-up of the waiting pops for `dueMillis`, when popped messages become visible again.
@@ -442,16 +324,6 @@ public final class PopHandler implements Feature {
         @Override
         public void resume(PopSearch search, boolean isStale) {
             if (step(search, isStale)) waiting.wakeWaiting(search.pop().key());
-        }
-
-        @Override
-        public void expire(PendingPop pop) {
-            pop.exchange().guard(() -> respondEmpty(pop));
-        }
-
-        @Override
-        public void giveUp(PendingPop pop) {
-            pop.exchange().guard(() -> PopHandler.this.giveUp(pop));
         }
     }
 }

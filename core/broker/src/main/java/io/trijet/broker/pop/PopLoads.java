@@ -4,8 +4,8 @@ package io.trijet.broker.pop;
 import io.trijet.broker.pull.ColdBatch;
 import io.trijet.broker.pull.ConsumerLoads;
 import io.trijet.environment.Tunable;
+import io.trijet.protocol.Response;
 import io.trijet.shard.ShardContext;
-import io.trijet.storage.Log;
 import io.trijet.storage.index.QueueKey;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -33,9 +33,9 @@ final class PopLoads {
     private final int maxMessages;
     private final Map<PendingPop.Key, Set<Message>> loading = new HashMap<>();
 
-    PopLoads(ShardContext context, Log log, Consumer<PendingPop.Key> whenLoaded) {
+    PopLoads(ShardContext context, Consumer<PendingPop.Key> whenLoaded) {
         this.whenLoaded = whenLoaded;
-        loads = new ConsumerLoads(context, log);
+        loads = new ConsumerLoads(context);
         maxMessages = context.tuned(MAX_MESSAGES);
     }
 
@@ -52,14 +52,16 @@ final class PopLoads {
         return loading.getOrDefault(pop.key(), Set.of());
     }
 
-    /// Starts loading a batch for the messages at `queueOffsets`. If memory is short, returns the reason instead.
-    Optional<String> start(PendingPop.Key key, QueueKey queue, List<Long> queueOffsets, ColdBatch batch) {
+    /// Starts loading a batch for the messages at `queueOffsets`. If memory is short, returns the rejection instead.
+    Optional<Response> start(PendingPop.Key key, QueueKey queue, List<Long> queueOffsets, ColdBatch batch) {
+        int bytes = MESSAGE_BYTES * queueOffsets.size();
+        var rejection = loads.rejection(batch, bytes);
+        if (rejection.isPresent()) return rejection;
         var messages =
                 queueOffsets.stream().map(offset -> new Message(queue, offset)).toList();
-        var rejection = loads.submit(key.group(), batch, MESSAGE_BYTES * messages.size(), () -> loaded(key, messages));
-        if (rejection.isEmpty())
-            loading.computeIfAbsent(key, _ -> new HashSet<>()).addAll(messages);
-        return rejection;
+        loads.submit(key.group(), batch, bytes, () -> loaded(key, messages));
+        loading.computeIfAbsent(key, _ -> new HashSet<>()).addAll(messages);
+        return Optional.empty();
     }
 
     private void loaded(PendingPop.Key key, List<Message> messages) {

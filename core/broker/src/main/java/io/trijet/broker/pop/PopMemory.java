@@ -2,14 +2,17 @@
 package io.trijet.broker.pop;
 
 import io.trijet.cluster.config.Limit;
-import io.trijet.environment.Lane;
+import io.trijet.environment.Job;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryHolder;
+import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.append.AppendListener;
-import io.trijet.shard.append.AppendOutcome;
-import java.util.ArrayDeque;
+import io.trijet.shard.request.PollLimits;
+import io.trijet.shard.request.WaitQueue;
+import io.trijet.shard.request.WaitReason;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -26,90 +29,57 @@ final class PopMemory {
     /// The maximum number of bytes by which all shards together may exceed the shared memory budget.
     static final long OVERDRAFT_BYTES = 16 << 20;
 
-    private final Lane lane;
+    /// The one event that all deferred pops await.
+    private static final String ROOM = "room";
+
+    private final int maxBytes;
     private final int maxDeferred;
     private final Consumer<PendingPop> server;
     private final MemoryAccount copies;
-    private final MemoryAccount uncommitted;
-    private final MemoryAccount polls;
-    private final ArrayDeque<PendingPop> deferred = new ArrayDeque<>();
-    private final int maxBytes;
-    private boolean isResuming;
+    private final WaitQueue<String, PendingPop> deferred;
+    private final Job resuming;
 
-    PopMemory(ShardContext context, Consumer<PendingPop> server) {
-        maxBytes = context.tuned(MAX_BYTES);
+    /// Creates the bound. `server` resumes a deferred pop, and `whenLate` ends one whose client has timed out.
+    PopMemory(ShardContext context, Consumer<PendingPop> server, WaitQueue.Listener<PendingPop> whenLate) {
         this.server = server;
-        lane = context.lane();
+        maxBytes = context.tuned(MAX_BYTES);
         maxDeferred = context.config().limits().count(Limit.MAX_WAITING_PULLS);
         copies = context.account(MemoryHolder.POPPED_MESSAGES);
-        uncommitted = context.account(MemoryHolder.UNCOMMITTED_POPS);
-        polls = context.account(MemoryHolder.WAITING_POLLS);
+        deferred = new WaitQueue<>(context, PollLimits.ofBudget(WaitReason.MESSAGES), whenLate);
+        resuming = Job.in(context.lane(), "resuming deferred pops", ReadPriority.CLIENT, this::resumeOne);
     }
 
     boolean isFull() {
         return copies.heldBytes() >= maxBytes || !copies.admits(0) || !copies.hasRoom(-OVERDRAFT_BYTES);
     }
 
-    /// Queues a pop until memory is available. Returns the reason for rejecting it instead if too many pops are
-    /// waiting, or if this shard holds no memory that it could free.
-    Optional<String> defer(PendingPop pop) {
-        if (copies.heldBytes() == 0) return Optional.of(copies.reject());
-        if (deferred.size() >= maxDeferred)
-            return Optional.of("too many pops are waiting on this node: max-waiting-pulls = " + maxDeferred);
-        if (!polls.hasRoom(pop.roughBytes())) return Optional.of(polls.reject());
-        polls.reserve(pop.roughBytes());
-        deferred.add(pop);
-        return Optional.empty();
+    /// Queues a pop until memory is available. Returns its rejection instead if too many pops are waiting, or if
+    /// this shard holds no memory that it could free.
+    Optional<Response> defer(PendingPop pop) {
+        if (copies.heldBytes() == 0) return full(copies.reject());
+        if (deferred.count() >= maxDeferred)
+            return full("too many pops are waiting on this node: max-waiting-pulls = " + maxDeferred);
+        return deferred.add(ROOM, pop.exchange(), pop.exchange().timeoutNanos(pop.deadlineNanos()), pop);
     }
 
-    /// Returns the reason why the pop cannot wait for its group's start offsets, or empty if there is room. Such a
-    /// pop holds no messages, so `isFull` does not limit it.
-    Optional<String> startRejection(PendingPop pop) {
-        return uncommitted.admits(pop.roughBytes()) ? Optional.empty() : Optional.of(uncommitted.reject());
+    private static Optional<Response> full(String why) {
+        return Optional.of(Response.reject(ResponseCode.POLLING_FULL, why));
     }
 
-    /// Reserves memory for the pop request itself until the returned listener is called.
-    AppendListener holdUntilReported(PendingPop pop, AppendListener listener) {
-        Consumer<AppendOutcome> holding = holdUntilCalled(pop, listener::reported);
-        return holding::accept;
-    }
-
-    /// Reserves memory for the pop request itself until the returned callback is called.
-    <T> Consumer<T> holdUntilCalled(PendingPop pop, Consumer<T> callback) {
-        int bytes = pop.roughBytes();
-        uncommitted.reserve(bytes);
-        return result -> {
-            uncommitted.release(bytes);
-            callback.accept(result);
-        };
-    }
-
-    void hold(long bytes) {
-        copies.reserve(bytes);
-    }
-
-    /// Releases the memory of a batch once its record has committed or failed, and resumes deferred pops.
-    void release(long bytes) {
-        copies.release(bytes);
-        resumeSoon();
-    }
-
-    private boolean awaitsResponse() {
-        return copies.heldBytes() > 0 && isFull();
-    }
-
-    private void resumeSoon() {
-        if (isResuming || deferred.isEmpty() || awaitsResponse()) return;
-        isResuming = true;
-        lane.yieldThen(() -> {
-            isResuming = false;
-            if (!awaitsResponse()) resume(deferred.remove());
-            resumeSoon();
+    /// Charges the pop with its batch until it ends, and then resumes deferred pops.
+    void hold(PendingPop pop, PopBatch batch) {
+        pop.exchange().retainIn(copies).set(batch.bytes());
+        pop.exchange().whenEnded(() -> {
+            if (mayResume()) resuming.wake();
         });
     }
 
-    private void resume(PendingPop pop) {
-        polls.release(pop.roughBytes());
-        server.accept(pop);
+    private boolean mayResume() {
+        return deferred.count() > 0 && (copies.heldBytes() == 0 || !isFull());
+    }
+
+    private Job.Next resumeOne() {
+        if (mayResume()) deferred.takeFirst(ROOM, deferred.mark()).ifPresent(server);
+        return mayResume() ? Job.Next.MORE : Job.Next.DONE;
     }
 }

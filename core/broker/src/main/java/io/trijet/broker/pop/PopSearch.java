@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.pop;
 
+import io.trijet.protocol.Response;
 import org.jspecify.annotations.Nullable;
 
 /// The position of one pop's search in the queues of its topic, kept from one step to the next. Owned by the shard's
@@ -26,7 +27,7 @@ final class PopSearch {
         record Cold() implements Outcome {}
 
         /// Cold messages cannot be loaded, because memory is short.
-        record NoRoom(String why) implements Outcome {}
+        record NoRoom(Response rejection) implements Outcome {}
 
         /// The group has no offset in one of the queues, so a start offset must be assigned first.
         record Unstarted() implements Outcome {}
@@ -90,8 +91,8 @@ final class PopSearch {
         return coldCount;
     }
 
-    void loadRejected(String why) {
-        noRoom = new Outcome.NoRoom(why);
+    void loadRejected(Response rejection) {
+        noRoom = new Outcome.NoRoom(rejection);
     }
 
     /// Returns the outcome of a search that ends without messages.

@@ -38,7 +38,7 @@ final class PopSource {
         this.offsets = offsets;
         machine = parts.machine();
         queues = parts.queues();
-        reader = new PopReader(context, queues, parts.log(), new PopLoads(context, parts.log(), waiting::wake));
+        reader = new PopReader(context, queues, parts.log(), new PopLoads(context, waiting::wake));
         redeliveries = new Redeliveries(context, parts, reader, dead);
         retries = new RetryIntake(parts, offsets, reader, waiting::wake);
     }

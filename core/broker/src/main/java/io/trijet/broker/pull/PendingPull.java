@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// One pull request from its arrival to its response. Owned by the shard's lane.
 final class PendingPull {
     /// The estimated heap size of a pending pull, excluding its subscription, filter and header fields.
-    private static final int FIXED_BYTES = 304;
+    private static final int FIXED_BYTES = 312;
 
     private static final int TEXT_BYTES = 40;
 
@@ -40,6 +40,7 @@ final class PendingPull {
     boolean needsRedirect;
 
     private boolean isVerified;
+    private boolean isShrunk;
 
     /// Whether the pull's offset has passed validation by `StaleOffsets`. Offsets are validated only after possible
     /// data loss, when they may refer to lost messages.
@@ -113,12 +114,18 @@ final class PendingPull {
         return own.equals(known) ? known : own;
     }
 
-    /// Releases the data that the pull does not need while it waits, and returns the approximate size of the rest.
-    /// Only a signed pull keeps its header fields, so that its signature can be verified again.
-    int shrink() {
+    /// Releases the data that the pull does not need while it waits, and returns its exchange, which is charged with
+    /// the rest. Only a signed pull keeps its header fields, so that its signature can be verified again.
+    Exchange shrunk() {
+        if (isShrunk) return exchange;
+        isShrunk = true;
         var request = exchange.request();
         var fields = request.user() == null ? Fields.NONE : request.fields();
-        exchange.keepOnly(pull, fields);
+        exchange.keepOnly(pull, fields, heapBytes(fields));
+        return exchange;
+    }
+
+    private int heapBytes(Fields fields) {
         int bytes = FIXED_BYTES + rules.filter().map(SqlFilter::roughBytes).orElse(0);
         if (fields.bytes() > 0) bytes += TEXT_BYTES + fields.bytes();
         if (PullSysFlag.has(pull.sysFlag(), PullSysFlag.SUBSCRIPTION))

@@ -204,6 +204,12 @@ final class PullAnswers {
                 suggested));
     }
 
+    /// Rejects a pull that has no room to wait.
+    void rejectAsTooMany(PendingPull pulling, Response rejection) {
+        meter.add(BrokerMetric.PULLS_TOO_MANY, 1);
+        pulling.exchange.answer(rejection);
+    }
+
     /// Responds that the requested offset is invalid, and that the consumer must continue at `offset`.
     void moved(PendingPull pulling, long offset) {
         pulling.exchange.answer(response(

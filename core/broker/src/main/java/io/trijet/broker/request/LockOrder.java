@@ -9,12 +9,13 @@ import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
 import io.trijet.protocol.ConsumerRequest;
 import io.trijet.protocol.Response;
-import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.LockedQueues;
 import io.trijet.protocol.body.QueueLockRequest;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.request.ArrivedRequest;
+import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestRoom;
+import io.trijet.shard.request.WaitingRoom;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -32,7 +33,7 @@ final class LockOrder {
 
     /// The requests of one owner: those that run, which are all of one kind, and those that wait behind them.
     private static final class Turns {
-        final ArrayDeque<ArrivedRequest> waiting = new ArrayDeque<>(0);
+        final ArrayDeque<Exchange> waiting = new ArrayDeque<>(0);
         boolean areLocks;
         int runningCount;
 
@@ -43,7 +44,8 @@ final class LockOrder {
 
     private final ShardContext context;
     private final OneWayRequests oneWay;
-    private final RequestRoom room;
+    private final WaitingRoom room;
+    private final RequestRoom capacity;
     private final SharedMemberships memberships;
     private final Consumer<ArrivedRequest> serve;
     private final Map<Owner, Turns> byOwner = new HashMap<>();
@@ -51,13 +53,15 @@ final class LockOrder {
     LockOrder(
             ShardContext context,
             OneWayRequests oneWay,
-            RequestRoom room,
+            WaitingRoom room,
+            RequestRoom capacity,
             SharedMemberships memberships,
             Consumer<ArrivedRequest> serve) {
         this.memberships = memberships;
         this.context = context;
         this.oneWay = oneWay;
         this.room = room;
+        this.capacity = capacity;
         this.serve = serve;
     }
 
@@ -83,9 +87,12 @@ final class LockOrder {
             start(new Turn(owner, turns), request);
             return;
         }
-        var own = request.own();
-        room.tryAcquire(own, own.body().byteSize())
-                .ifPresentOrElse(why -> own.reject(ResponseCode.SYSTEM_BUSY, why), () -> turns.waiting.add(own));
+        // A `WaitQueue` would drop the unlock of a client that has disconnected since.
+        room.enter(request.own(), exchange -> {
+            if (exchange.rejectIfPresent(capacity.acquire(exchange, 0))) return;
+            exchange.whenEnded(() -> capacity.release(exchange));
+            turns.waiting.add(exchange);
+        });
     }
 
     private void start(Turn turn, ArrivedRequest request) {
@@ -125,11 +132,9 @@ final class LockOrder {
             hasEnded = true;
             timer.cancel();
             turns.runningCount--;
-            while (!turns.waiting.isEmpty() && turns.admits(turns.waiting.getFirst())) {
-                var next = turns.waiting.removeFirst();
-                room.release(next, next.body().byteSize());
-                start(new Turn(owner, turns), next);
-            }
+            while (!turns.waiting.isEmpty()
+                    && turns.admits(turns.waiting.getFirst().request()))
+                start(new Turn(owner, turns), turns.waiting.removeFirst().withdraw());
             if (turns.runningCount == 0) byOwner.remove(owner);
         }
     }

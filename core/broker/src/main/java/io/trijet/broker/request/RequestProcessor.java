@@ -2,20 +2,16 @@
 package io.trijet.broker.request;
 
 import io.trijet.cluster.BrokerMetric;
-import io.trijet.cluster.config.Limit;
 import io.trijet.dispatch.client.SharedMemberships;
 import io.trijet.dispatch.forward.Forwarder;
 import io.trijet.dispatch.forward.OneWayRequests;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Connection;
-import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.Meter;
 import io.trijet.environment.NodeId;
-import io.trijet.environment.Tunable;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Command.By;
 import io.trijet.protocol.Frame;
-import io.trijet.protocol.HeapBytes;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.replication.MemberHealth;
@@ -25,16 +21,12 @@ import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.message.MessageWriter;
 import io.trijet.shard.request.ArrivedRequest;
 import io.trijet.shard.request.Exchange;
-import io.trijet.shard.request.PausedRequests;
-import io.trijet.shard.request.PendingRequestLimit;
 import io.trijet.shard.request.RequestGuard;
 import io.trijet.shard.request.RequestHandlers;
-import io.trijet.shard.request.RequestMemory;
 import io.trijet.shard.request.RequestRoom;
-import io.trijet.shard.request.ResponseWriter;
+import io.trijet.shard.request.WaitingRoom;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /// Processes the requests for this shard: handles them here, forwards them to the leader, or lets them wait
@@ -43,16 +35,6 @@ import java.util.function.LongSupplier;
 /// Owned by the shard's lane. Until the shard is ready, requests that any replica could serve are rejected by closing
 /// their connection, so clients move to another node immediately.
 public final class RequestProcessor {
-    /// The maximum total size of the requests that other event loops have queued for this shard's lane.
-    public static final Tunable MAX_HANDED_OVER_BYTES =
-            new Tunable("RequestProcessor.MAX_HANDED_OVER_BYTES", 32 << 20, 65_536);
-
-    /// The size up to which a request is exempt from the byte limit on queued requests, so that large sends do not
-    /// crowd out offset commits. The count limit still applies.
-    private static final int SMALL_REQUEST_BYTES = 1 << 10;
-
-    private static final Tunable POLLS_PER_STEP = new Tunable("RequestProcessor.POLLS_PER_STEP", 100, 1);
-
     /// The components used to forward requests to the leader, or to park them while no leader is reachable.
     public record Elsewhere(Forwarder forwarder, FailureDetector detector, RequestRoom parked) {}
 
@@ -61,17 +43,9 @@ public final class RequestProcessor {
     private final Elsewhere elsewhere;
     private final RequestHandlers handlers;
     private final RequestGuard guard;
-    private final PausedRequests paused;
-    private final ResponseWriter answers;
-    private final Consumer<ArrivedRequest> again = this::serve;
-    private final LockOrder lockOrder;
-    private final PendingRequests pendingRequests;
-    private final PendingRequests pendingPolls;
-    private final PendingRequestLimit handedOver;
-    private final RequestMemory memory;
-    /// The account of oversized requests. It is separate, so that sends cannot use up its guaranteed memory.
-    private final RequestMemory oversized;
-
+    private final WaitingRoom room;
+    private final RequestInbox inbox;
+    private final ParkedRequests parked;
     private final BooleanSupplier isServing;
     private final BooleanSupplier isRebuilding;
     private final LongSupplier indexedEnd;
@@ -79,10 +53,6 @@ public final class RequestProcessor {
     private final Clock clock;
     private final Meter meter;
     private boolean isLeaving;
-    /// The number of parked pulls and pops that remain to be resumed in the current round.
-    private int duePollCount;
-
-    private boolean isResumingPolls;
 
     public RequestProcessor(
             ShardContext context,
@@ -91,7 +61,6 @@ public final class RequestProcessor {
             SharedMemberships memberships,
             RequestHandlers handlers,
             RequestGuard guard,
-            PausedRequests paused,
             BooleanSupplier isServing,
             BooleanSupplier isRebuilding,
             LongSupplier indexedEnd,
@@ -99,7 +68,6 @@ public final class RequestProcessor {
         this.offsets = offsets;
         this.indexedEnd = indexedEnd;
         this.guard = guard;
-        this.paused = paused;
         this.context = context;
         this.leadership = leadership;
         this.elsewhere = elsewhere;
@@ -108,21 +76,22 @@ public final class RequestProcessor {
         this.handlers = handlers;
         clock = context.clock();
         meter = context.meter();
-        memory = new RequestMemory(context.account(MemoryHolder.HANDLED_REQUESTS));
-        oversized = new RequestMemory(context.account(MemoryHolder.OVERSIZED_REQUESTS));
-        lockOrder = new LockOrder(context, elsewhere.forwarder.oneWayRequests(), elsewhere.parked, memberships, again);
-        pendingRequests = new PendingRequests(elsewhere.parked, context.lane(), clock);
-        pendingPolls = new PendingRequests(elsewhere.parked, context.lane(), clock);
-        answers = new ResponseWriter(context.tuning());
-        handedOver = new PendingRequestLimit("handed-over", Integer.MAX_VALUE, context.tuned(MAX_HANDED_OVER_BYTES));
+        room = new WaitingRoom(context, leadership, guard, isServing, this::serve);
+        var lockOrder = new LockOrder(
+                context, elsewhere.forwarder.oneWayRequests(), room, elsewhere.parked, memberships, this::serve);
+        inbox = new RequestInbox(context, room.arrivals(), lockOrder::admit);
+        parked = new ParkedRequests(context, room, elsewhere.parked, this::resume);
+    }
+
+    public WaitingRoom room() {
+        return room;
     }
 
     /// Sends clients to other nodes from now on, including those that wait for a leader. One-way requests are still
     /// passed on to the leader, because their senders would not notice a rejection.
     public void leave() {
         isLeaving = true;
-        pendingPolls.takeAll().forEach(this::turnAway);
-        for (var request : pendingRequests.takeAll()) {
+        for (var request : parked.takeAll()) {
             if (OneWayRequests.isAdopted(request)) serveElsewhere(request);
             else turnAway(request);
         }
@@ -130,61 +99,12 @@ public final class RequestProcessor {
 
     /// Handles a request on the shard's lane. Thread-safe.
     public void handle(ArrivedRequest request) {
-        if (context.lane().isCurrent()) {
-            lockOrder.admit(request);
-            return;
-        }
-        var own = request.own();
-        if (!memory.admits(own)) {
-            rejectForMemory(own);
-            return;
-        }
-        memory.hold(own);
-        boolean isTaken = handOver(own.fields().bytes() + own.body().byteSize(), () -> {
-            memory.release(own);
-            lockOrder.admit(own);
-        });
-        if (isTaken) return;
-        memory.release(own);
-        meter.add(BrokerMetric.REQUESTS_BUSY, 1);
-        rejectAsBusy(own, "the broker is busy; try again");
-    }
-
-    private void rejectForMemory(ArrivedRequest request) {
-        rejectAsBusy(request, memory.reject());
-    }
-
-    private void rejectAsBusy(ArrivedRequest request, String why) {
-        if (request.content() instanceof Request.Send && request.isOneWay())
-            meter.add(BrokerMetric.SENDS_REFUSED_ONE_WAY, 1);
-        request.reject(ResponseCode.SYSTEM_BUSY, "[OVERLOAD] " + why);
-    }
-
-    /// Queues a task on the shard's lane. Returns false if too many tasks or bytes are queued.
-    private boolean handOver(long bytes, Runnable task) {
-        if (bytes <= SMALL_REQUEST_BYTES) return context.lane().offer(task);
-        if (!handedOver.tryAcquire(bytes)) return false;
-        boolean isTaken = context.lane().offer(() -> {
-            handedOver.release(bytes);
-            task.run();
-        });
-        if (!isTaken) handedOver.release(bytes);
-        return isTaken;
+        inbox.add(request);
     }
 
     /// Handles a client's response to a request that this node sent. Thread-safe.
     public void answered(Frame answer, Connection client) {
-        if (context.lane().isCurrent()) {
-            respond(answer, client);
-            return;
-        }
-        var own = answer.withBody(HeapBytes.copyOf(answer.body()));
-        long bytes = own.fields().bytes() + own.body().byteSize();
-        if (!handOver(bytes, () -> respond(own, client))) meter.add(BrokerMetric.REQUESTS_BUSY, 1);
-    }
-
-    private void respond(Frame answer, Connection client) {
-        guard.run("a client's response", () -> handlers.response(answer, client));
+        inbox.add(answer, own -> guard.run("a client's response", () -> handlers.response(own, client)));
     }
 
     private void serve(ArrivedRequest request) {
@@ -249,19 +169,9 @@ public final class RequestProcessor {
     }
 
     private void dispatch(ArrivedRequest request) {
-        boolean isOversized = RequestMemory.isOversized(request);
-        if (isOversized
-                ? !oversized.admits(request)
-                : RequestMemory.needsAdmission(request) && !memory.admits(request)) {
-            rejectForMemory(request);
-            return;
-        }
-        var exchange = new Exchange(request, answers, again, guard, paused);
-        if (changesReplication(request)) dispatch(exchange);
-        else exchange.guard(() -> dispatch(exchange));
-        if (isOversized) exchange.holdIn(oversized);
-        // Polls are counted in their own memory share.
-        if (request.command().needsLeader() && !request.isPoll()) exchange.holdIn(memory);
+        if (!room.admits(request)) inbox.rejectForMemory(request);
+        else if (changesReplication(request)) room.enter(request, this::dispatch);
+        else room.enter(request, exchange -> exchange.guard(() -> dispatch(exchange)));
     }
 
     private void dispatch(Exchange exchange) {
@@ -316,7 +226,7 @@ public final class RequestProcessor {
         boolean isElected = context.config().electsLeaders();
         if (isElected && request.command().by() == By.PRESENT_LEADER)
             request.reject(ResponseCode.SYSTEM_BUSY, "there is currently no leader: retry shortly");
-        else if (isElected && (!isLeaving || awaitsSuccessor(request))) park(request);
+        else if (isElected && (!isLeaving || awaitsSuccessor(request))) parked.park(request);
         else if (isServing.getAsBoolean()) serveHere(request);
         else turnAway(request);
     }
@@ -352,29 +262,11 @@ public final class RequestProcessor {
         return elsewhere.detector.health(member).state() == MemberHealth.State.DOWN;
     }
 
-    private void park(ArrivedRequest request) {
-        var wait = request.content() instanceof Request.Send ? Limit.SEND_PARKING : Limit.REQUEST_BUDGET;
-        var pending = request.isPoll() ? pendingPolls : pendingRequests;
-        hasParked(pending.park(request.delayed().own(), deadline(request, wait)), request);
-    }
-
     /// Parks a request until the leader has committed the first record of its term. In modes without elections that
     /// may take indefinitely, so a request that times out is passed to its handler, which reports the error.
     private void awaitTerm(ArrivedRequest request) {
-        if (context.config().electsLeaders()) park(request);
-        else
-            hasParked(
-                    pendingRequests.park(request.own(), deadline(request, Limit.REQUEST_BUDGET), this::dispatch),
-                    request);
-    }
-
-    private long deadline(ArrivedRequest request, Limit wait) {
-        return request.arrivedNanos() + context.config().limits().get(wait);
-    }
-
-    private void hasParked(Optional<String> rejection, ArrivedRequest request) {
-        meter.add(rejection.isEmpty() ? BrokerMetric.REQUESTS_PARKED : BrokerMetric.REQUESTS_NOT_PARKED, 1);
-        if (!request.isOneWay()) rejection.ifPresent(request.connection()::close);
+        if (context.config().electsLeaders()) parked.park(request);
+        else parked.park(request, this::dispatch);
     }
 
     /// Called when a member becomes reachable. Resumes the requests that wait to be forwarded to it.
@@ -386,24 +278,12 @@ public final class RequestProcessor {
     /// commit.
     public void progressed() {
         leadership.completeChecks();
-        boolean isAnyParked = pendingRequests.count() + pendingPolls.count() > 0;
-        if (isAnyParked && leadsAndServes() && leadership.isTermSafe()) serveParked();
+        if (!parked.isEmpty() && leadsAndServes() && leadership.isTermSafe()) serveParked();
     }
 
-    /// Resumes the parked requests once a leader is available. Pulls and pops are resumed in batches. All other
-    /// requests are resumed at once, so that new sends cannot overtake parked ones.
+    /// Resumes the parked requests once a leader is available.
     public void serveParked() {
-        pendingRequests.takeAll().forEach(this::resume);
-        duePollCount = pendingPolls.count();
-        if (!isResumingPolls) resumePolls();
-    }
-
-    private void resumePolls() {
-        int count = Math.min(duePollCount, context.tuned(POLLS_PER_STEP));
-        duePollCount -= count;
-        isResumingPolls = duePollCount > 0;
-        if (isResumingPolls) context.lane().yieldThen(this::resumePolls);
-        pendingPolls.takeFirst(count).forEach(this::resume);
+        parked.resumeAll();
     }
 
     private void resume(ArrivedRequest request) {

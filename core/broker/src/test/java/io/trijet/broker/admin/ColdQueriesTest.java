@@ -26,7 +26,7 @@ import io.trijet.protocol.json.Json;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.StoredMessage;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.request.PausedRequests;
+import io.trijet.shard.request.RequestSteps;
 import io.trijet.storage.index.IndexConfig;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.world.SimulatedPageCache;
@@ -254,7 +254,7 @@ final class ColdQueriesTest {
     @Test
     void waiting_requests_are_limited_and_counted_until_the_node_closes() {
         evict(10 * MILLI);
-        int max = PausedRequests.MAX_COUNT.standard();
+        int max = RequestSteps.MAX_PAUSED.standard();
         var lines = Stream.generate(world::connect).limit(100).toList();
         for (int i = 0; i <= max; i++)
             world.post(node, lines.get(i % 100), RequestCode.GET_EARLIEST_MSG_STORETIME, search(0));

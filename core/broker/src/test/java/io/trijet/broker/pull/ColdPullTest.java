@@ -139,6 +139,56 @@ final class ColdPullTest {
         assertThat(line.answered()).hasSizeLessThan(20);
     }
 
+    /// Posts many more cold pulls than can start their loads, and returns the memory that they take.
+    private long postQueuedPulls() {
+        send(190, 20_000);
+        evict(MILLI);
+        for (int offset = 0; offset < 190; offset += 32) ask(shortPoll(offset).add("maxMsgNums", 1));
+        cache.coldReadTakes(SECOND);
+        for (int i = 0; i < 400; i++) post(shortPoll(1 + i % 5 * 32));
+        world.world.runFor(100 * MILLI);
+        return node.machine.environment().memory().usedBytes(MemoryShare.POLLS);
+    }
+
+    @Test
+    void the_cold_pulls_of_a_closed_connection_are_dropped_with_their_queued_loads() {
+        long usedBytes = postQueuedPulls();
+
+        line.hangUp();
+        world.world.runFor(100 * MILLI);
+
+        assertThat(node.machine.environment().memory().usedBytes(MemoryShare.POLLS))
+                .isLessThan(usedBytes / 20);
+    }
+
+    @Test
+    void a_cold_pull_ends_when_its_client_times_out() {
+        send(3, 0);
+        evict(20 * SECOND);
+        int pull = post(shortPoll(0));
+
+        world.world.runFor(9 * SECOND);
+        assertThat(line.answer(pull)).isEmpty();
+        world.world.runFor(2 * SECOND);
+
+        var answer = line.answer(pull).orElseThrow();
+        assertThat(answer.code()).isEqualTo(ResponseCode.PULL_RETRY_IMMEDIATELY);
+        assertThat(number(answer, "nextBeginOffset")).isZero();
+    }
+
+    @Test
+    void a_shard_that_closes_ends_its_waiting_pulls_and_releases_their_memory() {
+        postQueuedPulls();
+        post(Fields.builder().addAll(ConsumerWorld.pull("g", "T", 2, 0, 6, 15_000, "*", 1)));
+        world.world.runFor(MILLI);
+        var budget = node.machine.environment().memory();
+
+        node.broker().close();
+        world.world.runFor(MILLI);
+
+        assertThat(budget.usedBytes(MemoryShare.POLLS)).isZero();
+    }
+
     @Test
     void a_slow_filter_reports_its_progress() {
         send(290, 20_000);

@@ -41,7 +41,6 @@ public final class ListResponses {
 
     private final ShardContext context;
     private final MemoryAccount share;
-    private final RequestMemory memory;
     private final BoundedResponses responses;
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
     /// The response being encoded for the first waiting request; null until encoding starts.
@@ -50,7 +49,6 @@ public final class ListResponses {
     public ListResponses(ShardContext context) {
         this.context = context;
         share = context.account(MemoryHolder.LISTS);
-        memory = new RequestMemory(context.account(MemoryHolder.LISTS));
         responses = new BoundedResponses(context);
     }
 
@@ -83,7 +81,6 @@ public final class ListResponses {
         }
         waiting.add(new Waiting(exchange, draft));
         if (waiting.size() == 1) step();
-        exchange.holdIn(memory);
     }
 
     private void step() {

@@ -125,7 +125,8 @@ public final class Forwarder {
         var rejection = room.tryAcquire(own, bytes.byteSize());
         if (rejection.isPresent()) {
             meter.add(BrokerMetric.REQUESTS_NOT_FORWARDED, 1);
-            if (!request.isOneWay()) request.connection().close(rejection.get());
+            if (!request.isOneWay())
+                request.connection().close(String.valueOf(rejection.get().remark()));
             return;
         }
         var outgoing = new Outgoing(own, shard, leader, isForLeader, bytes.byteSize());

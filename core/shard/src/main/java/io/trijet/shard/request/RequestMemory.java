@@ -47,8 +47,12 @@ public final class RequestMemory {
         this.account = account;
     }
 
+    MemoryAccount account() {
+        return account;
+    }
+
     public boolean admits(ArrivedRequest request) {
-        long bytes = heapBytes(request) + decodedBytes(request);
+        long bytes = totalBytes(request);
         return (isExempt(request) && fitsExemption(request)) || account.admits(bytes);
     }
 
@@ -75,6 +79,12 @@ public final class RequestMemory {
                 && !request.isPoll()
                 && !(request.content() instanceof Request.WithBody)
                 && heapBytes(request) > SMALL_BYTES;
+    }
+
+    /// Returns whether the request is passed on to a client. Its handler counts the body. It must not fill its
+    /// connection's window, because that client's response may arrive on the same connection.
+    static boolean isRelayed(ArrivedRequest request) {
+        return !request.command().needsLeader() && request.content() instanceof Request.WithBody;
     }
 
     private static boolean isAdministrative(ArrivedRequest request) {
@@ -116,6 +126,11 @@ public final class RequestMemory {
         if (!request.isPoll())
             request.connection()
                     .requestEnded(headBytes(request) + request.body().byteSize());
+    }
+
+    /// Returns the heap size of a request and its decoded form.
+    static long totalBytes(ArrivedRequest request) {
+        return heapBytes(request) + decodedBytes(request);
     }
 
     /// Returns the heap bytes that a pending request retains. A send's body is not counted if it is in an off-heap

@@ -3,13 +3,15 @@ package io.trijet.shard.request;
 
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryHolder;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
 import java.util.Optional;
 
 /// The capacity for requests that wait: a configured limit together with the memory budget. Thread-safe.
 ///
 /// Polls are numerous and long-lived. They have a separate limit of the same size and use the `POLLS` memory share, so
 /// that they leave capacity for sends.
-public final class RequestRoom {
+public final class RequestRoom implements WaitQueue.Capacity {
     private record Part(PendingRequestLimit limit, RequestMemory memory) {}
 
     private final Part polls;
@@ -26,14 +28,11 @@ public final class RequestRoom {
         return others.limit;
     }
 
-    /// Acquires capacity for a request that uses `bytes` of the limit. Returns an error message on failure,
-    /// otherwise empty.
-    public Optional<String> tryAcquire(ArrivedRequest request, long bytes) {
-        var part = partOf(request);
-        if (!part.memory.admits(request)) return Optional.of(part.memory.reject());
-        if (!part.limit.tryAcquire(bytes)) return Optional.of(part.limit.rejection());
-        part.memory.hold(request);
-        return Optional.empty();
+    /// Acquires capacity for a request outside a shard that uses `bytes` of the limit, or returns its rejection.
+    public Optional<Response> tryAcquire(ArrivedRequest request, long bytes) {
+        var rejection = acquirePlace(request, bytes);
+        if (rejection.isEmpty()) partOf(request).memory.hold(request);
+        return rejection;
     }
 
     /// Releases the capacity that `tryAcquire` acquired for the same arguments.
@@ -41,6 +40,31 @@ public final class RequestRoom {
         var part = partOf(request);
         part.limit.release(bytes);
         part.memory.release(request);
+    }
+
+    /// Acquires a place for a request in a shard. It is charged to this room until it ends or waits for something else.
+    @Override
+    public Optional<Response> acquire(Exchange exchange, int countOfConnection) {
+        var request = exchange.request();
+        var rejection = acquirePlace(request, request.body().byteSize());
+        if (rejection.isEmpty()) exchange.chargeTo(partOf(request).memory, 0);
+        return rejection;
+    }
+
+    @Override
+    public void release(Exchange exchange) {
+        var request = exchange.request();
+        partOf(request).limit.release(request.body().byteSize());
+    }
+
+    private Optional<Response> acquirePlace(ArrivedRequest request, long bytes) {
+        var part = partOf(request);
+        if (!part.memory.admits(request)) return busy(part.memory.reject());
+        return part.limit.tryAcquire(bytes) ? Optional.empty() : busy(part.limit.rejection());
+    }
+
+    private static Optional<Response> busy(String why) {
+        return Optional.of(Response.reject(ResponseCode.SYSTEM_BUSY, why));
     }
 
     private Part partOf(ArrivedRequest request) {

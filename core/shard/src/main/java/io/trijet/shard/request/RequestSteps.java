@@ -3,14 +3,16 @@ package io.trijet.shard.request;
 
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
+import io.trijet.environment.Job;
 import io.trijet.environment.ReadPriority;
+import io.trijet.environment.Scope;
 import io.trijet.environment.Tunable;
 import io.trijet.shard.ShardContext;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -27,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 /// A step that meets a cold read is repeated after the load. The request may also end without its next step, for
 /// example after a leader change, so release resources in `Exchange.whenEnded`. Owned by the shard's lane.
 public final class RequestSteps {
+    /// The maximum number of a shard's requests that wait between two steps.
+    public static final Tunable MAX_PAUSED = new Tunable("RequestSteps.MAX_PAUSED", 10_000, 64);
+
     private static final Tunable ITEMS_PER_STEP = new Tunable("RequestSteps.ITEMS_PER_STEP", 256, 2);
     private static final Tunable PARALLEL_LOADS = new Tunable("RequestSteps.PARALLEL_LOADS", 32, 2);
     private static final long STEP_NANOS = 500_000;
@@ -37,24 +42,26 @@ public final class RequestSteps {
     }
 
     /// The request that the steps belong to.
-    public interface Owner {
+    interface Owner {
         /// Called before the request waits while it keeps `retainedBytes` of results. Returns false if it may
-        /// not wait, and was rejected.
+        /// not wait, and has ended.
         boolean pause(long retainedBytes);
 
-        /// Ends the wait. Runs `next` under the request's `RequestGuard`, or ends the request if it cannot
-        /// continue.
-        void resume(Runnable next);
+        /// Ends the wait that `pause` admitted. Runs `next` under the request's `RequestGuard`, or ends the request
+        /// if it cannot continue.
+        void resume(long retainedBytes, Runnable next);
     }
 
     private final ShardContext context;
+    private final Scope scope;
     private final Owner owner;
     private @Nullable Consumer<IOException> whenUnreadable;
     private ReadPriority priority = ReadPriority.CLIENT;
     private long readAheadBytes;
     private LongSupplier retainedBytes = () -> 0;
 
-    public RequestSteps(ShardContext context, Owner owner) {
+    RequestSteps(ShardContext context, Scope scope, Owner owner) {
+        this.scope = scope;
         this.context = context;
         this.owner = owner;
     }
@@ -69,11 +76,11 @@ public final class RequestSteps {
             }
 
             @Override
-            public void resume(Runnable next) {
+            public void resume(long retainedBytes, Runnable next) {
                 if (isOpen.getAsBoolean()) guard.execute(next);
             }
         };
-        var steps = new RequestSteps(context, owner);
+        var steps = new RequestSteps(context, context.lane(), owner);
         steps.priority = ReadPriority.BACKGROUND;
         return steps;
     }
@@ -99,37 +106,61 @@ public final class RequestSteps {
 
     /// Runs `step` now, and again after each load that it needs.
     public void run(Step step) {
-        try {
-            step.run();
-        } catch (ColdReadException cold) {
-            load(cold, step);
-        } catch (IOException e) {
-            if (whenUnreadable == null) throw new UncheckedIOException(e);
-            whenUnreadable.accept(e);
-        }
+        job(once(step)).run();
     }
 
     /// Runs `step` once the data is loaded.
     public void load(ColdReadException cold, Step step) {
-        if (pause()) cold.load(context.lane(), priority, readAheadBytes, resuming(step));
+        startWith(
+                () -> {
+                    throw cold;
+                },
+                step);
     }
 
     /// Runs `step` after the lane's other work.
     public void yieldThen(Step step) {
-        if (pause()) context.lane().yieldThen(resuming(step));
+        job(once(step)).wake();
     }
 
     /// Runs `step` after a delay.
     public void after(long nanos, Step step) {
-        if (pause()) context.after(nanos, resuming(step));
+        startWith(() -> new Job.Next.At(context.clock().nanos() + nanos), step);
     }
 
-    private boolean pause() {
-        return owner.pause(retainedBytes.getAsLong());
+    private void startWith(Job.Step wait, Step step) {
+        var waits = new ArrayDeque<>(List.of(wait));
+        job(() -> (waits.isEmpty() ? once(step) : waits.remove()).run()).run();
     }
 
-    private Runnable resuming(Step step) {
-        return () -> owner.resume(() -> run(step));
+    private static Job.Step once(Step step) {
+        return () -> {
+            step.run();
+            return Job.Next.DONE;
+        };
+    }
+
+    private Job job(Job.Step step) {
+        var job = Job.in(scope, "reading for a request", priority, step)
+                .readingAhead(() -> readAheadBytes)
+                .waitingIn(new Pauses());
+        return whenUnreadable == null ? job : job.whenUnreadable(whenUnreadable);
+    }
+
+    /// Reports the waits of one job to the owner, with the results that the request retains meanwhile.
+    private final class Pauses implements Job.Waits {
+        private long bytes;
+
+        @Override
+        public boolean pause() {
+            bytes = retainedBytes.getAsLong();
+            return owner.pause(bytes);
+        }
+
+        @Override
+        public void resume(Runnable next) {
+            owner.resume(bytes, next);
+        }
     }
 
     /// Attempts `read` until it succeeds, and passes its result to `then` in the same task.
@@ -146,14 +177,13 @@ public final class RequestSteps {
     /// Reads items that are created only when their turn comes.
     public <T> void readEach(Iterator<T> unread, CachedReads.ItemRead<T, IOException> read, Step then) {
         var repeated = new ArrayDeque<T>();
-        run(new Step() {
-            @Override
-            public void run() throws ColdReadException, IOException {
-                readSome(repeated, unread, read);
-                if (repeated.isEmpty() && !unread.hasNext()) RequestSteps.this.run(then);
-                else yieldThen(this);
-            }
-        });
+        job(() -> {
+                    readSome(repeated, unread, read);
+                    if (!repeated.isEmpty() || unread.hasNext()) return Job.Next.MORE;
+                    run(then);
+                    return Job.Next.DONE;
+                })
+                .run();
     }
 
     /// Attempts the items in `repeated` and then new ones, within the limits of a task. Adds cold ones to

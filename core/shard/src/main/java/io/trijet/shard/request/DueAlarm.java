@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.trijet.broker.pull;
+package io.trijet.shard.request;
 
 import io.trijet.environment.Lane;
 import io.trijet.shard.ShardContext;
