@@ -123,6 +123,10 @@ public final class SimulatedNetwork {
         droppedChannels.add(channel);
     }
 
+    public void stopDropping(String channel) {
+        droppedChannels.remove(channel);
+    }
+
     /// Keeps nodes from relaying around a cut link, as during an upgrade.
     public void preventRelaying() {
         drop("in transit");

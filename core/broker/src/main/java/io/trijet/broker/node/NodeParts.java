@@ -66,12 +66,12 @@ public record NodeParts(
         var leaders = new KnownLeaders(config, leads, detector, environment.clock());
         detector.claim(leaders::claims);
         if (config.electsLeaders()) detector.afterCheck(leaders::checkLeaders);
-        var addresses = new ClientAddresses(config);
         var first = environment.lanes().apply(config.shards().getFirst());
         var limits = config.limits();
         var catalog = new SharedCatalog();
         catalog.listen(() -> config.live().change(catalog.published().settings().changesOf(config.self())));
         var level = FeatureLevel.open(environment.disk());
+        var addresses = new ClientAddresses(config, () -> level.current() >= FeatureLevel.SESSIONS);
         var access = new AccessControl(config.settings().access(), config.cluster(), catalog, level, environment);
         var quotas = new Quotas(config::shards, environment, first);
         quotas.follow(catalog);

@@ -291,6 +291,11 @@ public record NodeConfig(
         return members().stream().map(Member::node).toList();
     }
 
+    /// Returns the members without this node.
+    public List<NodeId> otherIds() {
+        return memberIds().stream().filter(node -> !node.equals(self)).toList();
+    }
+
     public Member member(NodeId node) {
         return nodes.find(node)
                 .orElseThrow(() -> new IllegalArgumentException("node " + node + " is not a member: " + members()));

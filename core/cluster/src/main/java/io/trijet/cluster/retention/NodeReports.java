@@ -3,6 +3,7 @@ package io.trijet.cluster.retention;
 
 import io.trijet.environment.Clock;
 import io.trijet.environment.NodeId;
+import io.trijet.replication.report.LatestReports;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
@@ -13,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /// thread reads.
 final class NodeReports {
     /// The age at which a report becomes stale and may describe a terminated process. Reports arrive every second.
-    private static final long FRESH_NANOS = Duration.ofSeconds(10).toNanos();
+    private static final Duration MAX_AGE = Duration.ofSeconds(10);
     /// The time without reports after which a node is no longer assumed to have free disk space. It is longer than
     /// a restart takes, so a restart never makes the other replicas delete segments early.
     private static final long BRIEF_SILENCE_NANOS = Duration.ofMinutes(5).toNanos();
@@ -23,44 +24,39 @@ final class NodeReports {
 
     private final Clock clock;
     private final long startedNanos;
-    private final Map<NodeId, Received> received = new ConcurrentHashMap<>();
+    private final LatestReports<NodeReport> received;
     private final Map<NodeId, Long> downSinceNanos = new ConcurrentHashMap<>();
-
-    private record Received(NodeReport report, long atNanos) {}
 
     NodeReports(Clock clock) {
         this.clock = clock;
+        received = new LatestReports<>(clock, MAX_AGE);
         startedNanos = clock.nanos();
     }
 
     /// Stores a report. Returns true if it is the node's first, or if its settings differ from the previous report.
     boolean put(NodeId node, NodeReport report) {
-        var before = received.put(node, new Received(report, clock.nanos()));
-        return before == null || !before.report.settings().equals(report.settings());
+        var before = received.put(node, report);
+        return before.isEmpty() || !before.get().settings().equals(report.settings());
     }
 
     /// Removes the stale reports of non-members, and records when each node in `down` went down.
     void observe(Collection<NodeId> members, Collection<NodeId> down) {
-        received.keySet()
-                .removeIf(node -> !members.contains(node) && fresh(node).isEmpty());
+        received.removeStaleExcept(members);
         downSinceNanos.keySet().retainAll(down);
         for (var node : down) downSinceNanos.putIfAbsent(node, clock.nanos());
     }
 
     Optional<NodeReport> last(NodeId node) {
-        return Optional.ofNullable(received.get(node)).map(Received::report);
+        return received.last(node);
     }
 
     Optional<NodeReport> fresh(NodeId node) {
-        return Optional.ofNullable(received.get(node))
-                .filter(last -> clock.nanos() - last.atNanos < FRESH_NANOS)
-                .map(Received::report);
+        return received.fresh(node);
     }
 
     /// Returns whether the node has sent no report for minutes, because it is down or its version sends none.
     boolean isSilent(NodeId node) {
-        var last = received.get(node);
-        return clock.nanos() - (last == null ? startedNanos : last.atNanos) >= BRIEF_SILENCE_NANOS;
+        return clock.nanos() - received.arrivalNanos(node).orElse(startedNanos) >= BRIEF_SILENCE_NANOS;
     }
 
     boolean isLongAbsent(NodeId node) {
@@ -70,6 +66,6 @@ final class NodeReports {
 
     /// Returns true until every running node has had time to report to this process.
     boolean isStarting() {
-        return clock.nanos() - startedNanos < FRESH_NANOS;
+        return received.isFresh(startedNanos);
     }
 }

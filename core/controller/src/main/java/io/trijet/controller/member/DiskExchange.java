@@ -2,12 +2,10 @@
 package io.trijet.controller.member;
 
 import io.trijet.cluster.BrokerMetric;
-import io.trijet.environment.Network;
-import io.trijet.environment.NodeId;
+import io.trijet.replication.report.ReportChannel;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.feature.Feature;
 import io.trijet.shard.log.DiskMonitor;
-import java.lang.foreign.MemorySegment;
 
 /// Sends this node's disk report to every other node once a second, and receives theirs. Owned by the first shard's
 /// lane.
@@ -15,24 +13,28 @@ import java.lang.foreign.MemorySegment;
 /// Nothing is sent before the first membership change: until then no replica moves, and members may run a version that
 /// does not support the channel.
 public final class DiskExchange implements Feature {
-    /// The network channel for disk reports. Its name cannot clash with a shard's.
-    private static final String CHANNEL = "cluster disks";
+    private static final ReportChannel.Format<DiskReport> FORMAT = new ReportChannel.Format<>(
+            "cluster disks", DiskReport::encode, DiskReport::decode, BrokerMetric.REQUESTS_MALFORMED);
 
     private final ShardContext context;
     private final DiskMonitor disk;
     private final DiskReports reports;
-    private final Network network;
+    private final ReportChannel<DiskReport> channel;
 
     public DiskExchange(ShardContext context, DiskMonitor disk, DiskReports reports) {
         this.context = context;
         this.disk = disk;
         this.reports = reports;
-        network = context.environment().network();
+        channel = new ReportChannel<>(
+                FORMAT,
+                _ -> !context.config().nodes().list().isAsFormed(),
+                context.environment().network(),
+                context.meter());
     }
 
     @Override
     public void start() {
-        network.onReceive(CHANNEL, context.lane(), this::received);
+        channel.open(context.lane(), reports::report);
     }
 
     @Override
@@ -42,16 +44,6 @@ public final class DiskExchange implements Feature {
         if (total <= 0) return;
         var own = DiskReport.of(total, disk.freeBytes(), reports.ownBytes());
         reports.report(config.self(), own);
-        if (config.nodes().list().isAsFormed()) return;
-        var bytes = own.encode();
-        for (var member : config.members())
-            if (!member.node().equals(config.self())) network.send(member.node(), CHANNEL, bytes, MemorySegment.NULL);
-    }
-
-    private void received(NodeId from, MemorySegment message) {
-        DiskReport.decode(message)
-                .ifPresentOrElse(
-                        report -> reports.report(from, report),
-                        () -> context.meter().add(BrokerMetric.REQUESTS_MALFORMED, 1));
+        channel.sendToAll(config.otherIds(), own);
     }
 }

@@ -4,12 +4,10 @@ package io.trijet.controller.member;
 import io.trijet.cluster.config.NodeConfig;
 import io.trijet.environment.Clock;
 import io.trijet.environment.NodeId;
+import io.trijet.replication.report.LatestReports;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.IntStream;
 
@@ -17,18 +15,15 @@ import java.util.stream.IntStream;
 /// thread-safe.
 public final class DiskReports {
     /// The age at which a report expires. Nodes send one every second.
-    private static final long VALID_NANOS = Duration.ofSeconds(10).toNanos();
+    private static final Duration MAX_AGE = Duration.ofSeconds(10);
 
     private final NodeConfig config;
-    private final Clock clock;
     private final AtomicLongArray ownBytes;
-    private final Map<NodeId, Received> latest = new ConcurrentHashMap<>();
-
-    private record Received(DiskReport report, long atNanos) {}
+    private final LatestReports<DiskReport> latest;
 
     public DiskReports(NodeConfig config, Clock clock) {
         this.config = config;
-        this.clock = clock;
+        latest = new LatestReports<>(clock, MAX_AGE);
         ownBytes = new AtomicLongArray(NodeConfig.MAX_SHARDS);
     }
 
@@ -44,20 +39,13 @@ public final class DiskReports {
     }
 
     void report(NodeId node, DiskReport report) {
-        long now = clock.nanos();
         // Evict expired reports when a new node appears, because non-members come and go.
-        if (latest.put(node, new Received(report, now)) == null)
-            latest.values().removeIf(last -> now - last.atNanos() >= VALID_NANOS);
+        if (latest.put(node, report).isEmpty()) latest.removeStaleExcept(List.of());
     }
 
     /// Returns the disk usage of the nodes whose reports have not expired.
     DiskUsage usage() {
-        long now = clock.nanos();
-        var reports = new TreeMap<NodeId, DiskReport>();
-        latest.forEach((node, last) -> {
-            if (now - last.atNanos() < VALID_NANOS) reports.put(node, last.report());
-        });
-        return new DiskUsage(reports, config.settings().retention().earlyPercent());
+        return new DiskUsage(latest.allFresh(), config.settings().retention().earlyPercent());
     }
 
     /// Returns a human-readable explanation if the node's disk is too small for the replicas it has yet to receive.

@@ -166,7 +166,8 @@ public final class KnownNodes {
     private void restartWith(NodeList list) {
         reject("a forced recovery has replaced this node's list of nodes: restarting");
         for (var member : config.memberIds())
-            if (!member.equals(config.self())) NodeListExchange.send(environment.network(), member, list);
+            if (!member.equals(config.self()))
+                NodeListExchange.channelIn(environment).send(member, list);
         var lane = environment.lanes().apply(config.shards().getFirst());
         lane.at(environment.clock().nanos() + RESTART_DELAY_NANOS, () -> {
             throw new NodesRenumberedException();
@@ -223,7 +224,7 @@ public final class KnownNodes {
             boolean isLeft = listed.role() == Role.LEFT;
             if (listed.node().equals(config.self())) continue;
             if (isLeft && (isNew || before.nodes().get(number).role() != Role.LEFT)) {
-                NodeListExchange.send(network, listed.node(), now);
+                NodeListExchange.channelIn(environment).send(listed.node(), now);
                 network.dismiss(listed.node());
             } else if (!isLeft && isNew) {
                 network.admit(listed.node(), listed.address());

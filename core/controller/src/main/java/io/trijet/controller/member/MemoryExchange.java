@@ -5,22 +5,19 @@ import io.trijet.cluster.BrokerMetric;
 import io.trijet.cluster.config.NodeConfig;
 import io.trijet.cluster.leader.ShardLeaders;
 import io.trijet.controller.log.ClusterLog;
-import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.FeatureLevel;
+import io.trijet.replication.report.LatestReports;
+import io.trijet.replication.report.ReportChannel;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.feature.Feature;
 import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateMemory;
-import java.lang.foreign.MemorySegment;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// Sends this node's `MemoryReport` to every other node once a second, and passes theirs to `StateMemory`. Owned by the
 /// first shard's lane.
@@ -28,24 +25,22 @@ import java.util.stream.Stream;
 /// The first shard's leader records each node's limit as a key value, so that it also applies while the node is down.
 /// A node of an earlier version drops the reports and sends none: it is taken to have this node's limit.
 public final class MemoryExchange implements Feature {
-    /// The network channel for memory reports. Its name cannot clash with a shard's.
-    private static final String CHANNEL = "cluster memory";
+    private static final ReportChannel.Format<MemoryReport> FORMAT = new ReportChannel.Format<>(
+            "cluster memory", MemoryReport::encode, MemoryReport::decode, BrokerMetric.REQUESTS_MALFORMED);
 
     /// The age at which a report becomes stale: it may then come from a process that has ended, or from a former
     /// leader.
-    private static final long FRESH_NANOS = Duration.ofSeconds(5).toNanos();
+    private static final Duration MAX_AGE = Duration.ofSeconds(5);
 
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
-
-    private record Limited(long bytes, long reportedNanos) {}
 
     private final ShardContext context;
     private final NodeConfig config;
     private final ClusterLog log;
     private final ShardLeaders leads;
     private final StateMemory memory;
-    private final Network network;
-    private final Map<NodeId, Limited> limits = new HashMap<>();
+    private final ReportChannel<MemoryReport> channel;
+    private final LatestReports<Long> limits;
     private final long[] shardReportedNanos = new long[NodeConfig.MAX_SHARDS];
 
     public MemoryExchange(ShardContext context, ClusterLog log, ShardLeaders leads, StateMemory memory) {
@@ -54,23 +49,24 @@ public final class MemoryExchange implements Feature {
         this.leads = leads;
         this.memory = memory;
         config = context.config();
-        network = context.environment().network();
+        channel = new ReportChannel<>(
+                FORMAT, ReportChannel.EVERY_VERSION, context.environment().network(), context.meter());
+        limits = new LatestReports<>(context.clock(), MAX_AGE);
     }
 
     @Override
     public void start() {
-        network.onReceive(CHANNEL, context.lane(), this::received);
+        channel.open(context.lane(), this::received);
         memory.whenGrown(() -> context.lane().post(this::send));
         publishPeers();
     }
 
     @Override
     public void everySecond() {
-        limits.keySet().retainAll(config.memberIds());
-        limits.put(
-                config.self(), new Limited(memory.limitBytes(), context.clock().nanos()));
+        limits.removeStaleExcept(config.memberIds());
+        limits.put(config.self(), memory.limitBytes());
         for (int shard = 0; shard < config.shards().size(); shard++) {
-            boolean isOutdated = leads.of(shard).isHere() || !isFresh(shardReportedNanos[shard]);
+            boolean isOutdated = leads.of(shard).isHere() || !limits.isFresh(shardReportedNanos[shard]);
             if (isOutdated && config.nodes().hasReplica(shard, config.self())) memory.setReported(shard, 0);
         }
         publishPeers();
@@ -83,15 +79,7 @@ public final class MemoryExchange implements Feature {
         var led = new TreeMap<Integer, Long>();
         for (int shard = 0; shard < config.shards().size(); shard++)
             if (leads.of(shard).isHere()) led.put(shard, memory.bytes(shard));
-        var report = new MemoryReport(memory.limitBytes(), led).encode();
-        others().forEach(node -> network.send(node, CHANNEL, report, MemorySegment.NULL));
-    }
-
-    private void received(NodeId from, MemorySegment message) {
-        MemoryReport.decode(message)
-                .ifPresentOrElse(
-                        report -> received(from, report),
-                        () -> context.meter().add(BrokerMetric.REQUESTS_MALFORMED, 1));
+        channel.sendToAll(config.otherIds(), new MemoryReport(memory.limitBytes(), led));
     }
 
     private void received(NodeId from, MemoryReport report) {
@@ -100,21 +88,22 @@ public final class MemoryExchange implements Feature {
             memory.setReported(shard, bytes);
             shardReportedNanos[shard] = now;
         });
-        var before = limits.put(from, new Limited(report.limitBytes(), now));
-        if (before == null || before.bytes != report.limitBytes()) publishPeers();
+        var before = limits.put(from, report.limitBytes());
+        if (before.isEmpty() || before.get() != report.limitBytes()) publishPeers();
     }
 
     private void publishPeers() {
-        memory.setPeers(others().map(node -> new StateMemory.Peer(node, limitOf(node), shardsOf(node)))
+        memory.setPeers(config.otherIds().stream()
+                .map(node -> new StateMemory.Peer(node, limitOf(node), shardsOf(node)))
                 .toList());
     }
 
     private long limitOf(NodeId node) {
-        var last = limits.get(node);
-        if (last != null && isFresh(last.reportedNanos)) return last.bytes;
+        var fresh = limits.fresh(node);
+        if (fresh.isPresent()) return fresh.get();
         var text = recorded().getOrDefault(node.name(), "");
         if (NUMBER.matcher(text).matches()) return Long.parseLong(text);
-        return last == null ? memory.limitBytes() : last.bytes;
+        return limits.last(node).orElseGet(memory::limitBytes);
     }
 
     private int shardsOf(NodeId node) {
@@ -129,9 +118,9 @@ public final class MemoryExchange implements Feature {
         for (var member : config.members()) {
             var name = member.node().name();
             var before = gone.remove(name);
-            var last = limits.get(member.node());
-            if (last == null || !isFresh(last.reportedNanos)) continue;
-            var text = Long.toString(last.bytes);
+            var fresh = limits.fresh(member.node());
+            if (fresh.isEmpty()) continue;
+            var text = Long.toString(fresh.get());
             if (!text.equals(before)) propose(new StateChange.KeyValuePut(StateMemory.NAMESPACE, name, text));
         }
         for (var name : gone.keySet()) propose(new StateChange.KeyValueDeleted(StateMemory.NAMESPACE, name));
@@ -143,13 +132,5 @@ public final class MemoryExchange implements Feature {
 
     private SortedMap<String, String> recorded() {
         return log.machine().state().keyValues(StateMemory.NAMESPACE);
-    }
-
-    private Stream<NodeId> others() {
-        return config.members().stream().map(NodeConfig.Member::node).filter(node -> !node.equals(config.self()));
-    }
-
-    private boolean isFresh(long reportedNanos) {
-        return context.clock().nanos() - reportedNanos < FRESH_NANOS;
     }
 }

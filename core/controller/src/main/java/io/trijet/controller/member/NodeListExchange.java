@@ -3,35 +3,40 @@ package io.trijet.controller.member;
 
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.cluster.config.NodeList;
-import io.trijet.environment.Network;
+import io.trijet.environment.Environment;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.HeapBytes;
+import io.trijet.replication.report.ReportChannel;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.feature.Feature;
 import java.lang.foreign.MemorySegment;
+import java.util.Optional;
 
 /// Sends the node list to the members once it has changed: to each member when it connects, and to one member per
 /// second in turn, because that message may be lost.
 ///
 /// A node that was down during the change may not know the current leader, and could not learn of it from any log.
 public final class NodeListExchange implements Feature {
-    /// The network channel for node lists. Its name cannot clash with a shard's.
-    private static final String CHANNEL = "cluster nodes";
+    private static final ReportChannel.Format<NodeList> FORMAT = new ReportChannel.Format<>(
+            "cluster nodes",
+            list -> HeapBytes.of(list.toString()),
+            NodeListExchange::decode,
+            BrokerMetric.REQUESTS_MALFORMED);
 
     private final ShardContext context;
     private final KnownNodes nodes;
-    private final Network network;
+    private final ReportChannel<NodeList> channel;
     private long turn;
 
     public NodeListExchange(ShardContext context, KnownNodes nodes) {
         this.context = context;
         this.nodes = nodes;
-        network = context.environment().network();
+        channel = channelIn(context.environment());
     }
 
     @Override
     public void start() {
-        network.onReceive(CHANNEL, context.lane(), new Incoming());
+        channel.open(context.lane(), new Incoming());
     }
 
     @Override
@@ -41,11 +46,20 @@ public final class NodeListExchange implements Feature {
         if (list.isAsFormed()) return;
         var members = config.members();
         var next = members.get(Math.floorMod(turn++, members.size())).node();
-        if (!next.equals(config.self())) send(network, next, list);
+        if (!next.equals(config.self())) channel.send(next, list);
     }
 
-    static void send(Network network, NodeId member, NodeList list) {
-        network.send(member, CHANNEL, HeapBytes.of(list.toString()), MemorySegment.NULL);
+    static ReportChannel<NodeList> channelIn(Environment environment) {
+        return new ReportChannel<>(FORMAT, ReportChannel.EVERY_VERSION, environment.network(), environment.meter());
+    }
+
+    private static Optional<NodeList> decode(MemorySegment message) {
+        if (message.byteSize() > 2L * NodeList.MAX_CHARS) return Optional.empty();
+        try {
+            return Optional.of(NodeList.parse(HeapBytes.text(message)));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
     }
 
     /// Returns whether a received node list conflicts with this node's own, as after independent forced recoveries
@@ -56,22 +70,16 @@ public final class NodeListExchange implements Feature {
         return list.generation() == own.generation() && !list.continues(own);
     }
 
-    private final class Incoming implements Network.Receiver {
+    private final class Incoming implements ReportChannel.Listener<NodeList> {
         @Override
-        public void received(NodeId from, MemorySegment message) {
-            try {
-                if (message.byteSize() > 2L * NodeList.MAX_CHARS) throw new IllegalArgumentException("too long");
-                var list = NodeList.parse(HeapBytes.text(message));
-                if (!isRival(list)) nodes.report(list);
-            } catch (IllegalArgumentException _) {
-                context.meter().add(BrokerMetric.REQUESTS_MALFORMED, 1);
-            }
+        public void received(NodeId from, NodeList list) {
+            if (!isRival(list)) nodes.report(list);
         }
 
         @Override
         public void connected(NodeId member) {
             var list = context.config().nodes().list();
-            if (!list.isAsFormed()) send(network, member, list);
+            if (!list.isAsFormed()) channel.send(member, list);
         }
     }
 }

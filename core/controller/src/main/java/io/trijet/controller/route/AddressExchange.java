@@ -5,12 +5,11 @@ import io.trijet.cluster.BrokerMetric;
 import io.trijet.dispatch.route.ClientAddresses;
 import io.trijet.dispatch.route.GrpcAddresses;
 import io.trijet.environment.Address;
-import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.FeatureLevel;
+import io.trijet.replication.report.ReportChannel;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.feature.Feature;
-import java.lang.foreign.MemorySegment;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +25,8 @@ import java.util.TreeSet;
 /// channel and never responds. Until the upgrade is finished, a silent member is therefore assumed to have one address
 /// for all shards.
 public final class AddressExchange implements Feature {
-    /// The network channel for address messages. Its name cannot clash with a shard's.
-    static final String CHANNEL = "client addresses";
+    private static final ReportChannel.Format<AddressMessage> FORMAT = new ReportChannel.Format<>(
+            "client addresses", AddressMessage::encode, AddressMessage::decode, BrokerMetric.REQUESTS_MALFORMED);
 
     private static final long RETRY_NANOS = 500_000_000L;
     private static final int MAX_REQUESTS = 10;
@@ -39,7 +38,7 @@ public final class AddressExchange implements Feature {
     private final ClientAddresses addresses;
     private final GrpcAddresses grpc;
     private final FeatureLevel level;
-    private final Network network;
+    private final ReportChannel<AddressMessage> channel;
     /// The number of unanswered requests to each member since it connected.
     private final Map<NodeId, Integer> attempts = new HashMap<>();
     private final Set<NodeId> connected = new TreeSet<>();
@@ -54,12 +53,13 @@ public final class AddressExchange implements Feature {
         this.level = level;
         this.context = context;
         this.addresses = addresses;
-        network = context.environment().network();
+        channel = new ReportChannel<>(
+                FORMAT, ReportChannel.EVERY_VERSION, context.environment().network(), context.meter());
     }
 
     @Override
     public void start() {
-        network.onReceive(CHANNEL, context.lane(), new Incoming());
+        channel.open(context.lane(), new Incoming());
     }
 
     @Override
@@ -68,11 +68,13 @@ public final class AddressExchange implements Feature {
         connected.forEach(this::restartRequests);
     }
 
-    /// Advertises this node's gRPC address once the port is open. Waits until the cluster's upgrade is finished,
-    /// because members of earlier versions cannot parse the address.
+    /// Queries the members again whose addresses routes are waiting for. Advertises this node's gRPC address once the
+    /// port is open and the upgrade is finished, because members of earlier versions cannot parse that address.
     @Override
     public void everySecond() {
         forgetClosedPorts();
+        for (var member : connected)
+            if (addresses.isAwaited(member) && !attempts.containsKey(member)) restartRequests(member);
         var own = grpc.own().filter(_ -> level.current() >= FeatureLevel.SESSIONS);
         if (own.equals(advertised)) return;
         advertised = own;
@@ -119,26 +121,21 @@ public final class AddressExchange implements Feature {
         var own = context.config().shardAddresses();
         var message = new AddressMessage(
                 isRequest, own.isEmpty() ? List.of(context.config().own().broker()) : own, advertised);
-        network.send(member, CHANNEL, message.encode(), MemorySegment.NULL);
+        channel.send(member, message);
     }
 
-    private final class Incoming implements Network.Receiver {
+    private final class Incoming implements ReportChannel.Listener<AddressMessage> {
         @Override
-        public void received(NodeId from, MemorySegment message) {
-            var news = AddressMessage.decode(message);
-            if (news.isEmpty()) {
-                context.meter().add(BrokerMetric.REQUESTS_MALFORMED, 1);
-                return;
-            }
+        public void received(NodeId from, AddressMessage news) {
             attempts.remove(from);
-            addresses.report(from, news.get().addresses());
-            var port = news.get().grpc();
+            addresses.report(from, news.addresses());
+            var port = news.grpc();
             if (port.isEmpty()) portlessNanos.putIfAbsent(from, context.clock().nanos());
             else {
                 portlessNanos.remove(from);
                 grpc.report(from, port.get());
             }
-            if (news.get().isRequest()) send(from, false);
+            if (news.isRequest()) send(from, false);
         }
 
         /// Exchanges addresses again, because the member may have restarted, possibly with another version.

@@ -122,7 +122,7 @@ final class BrokerRoutes {
             boolean isThere = config.nodes().hasReplica(number, member.node())
                     && leaders.isReachable(member.node())
                     && leaders.hasOpened(member.node(), number);
-            if (!leads && !isThere) continue;
+            if ((!leads && !isThere) || !clients.isKnown(member.node(), number)) continue;
             long id = leads ? 0 : config.numberOf(member.node()) + 1;
             addresses.put(id, clients.of(member.node(), number).toString());
         }

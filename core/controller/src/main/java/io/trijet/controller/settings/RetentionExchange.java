@@ -5,29 +5,28 @@ import io.trijet.cluster.BrokerMetric;
 import io.trijet.cluster.retention.ClusterRetention;
 import io.trijet.cluster.retention.NodeReport;
 import io.trijet.controller.log.ClusterLog;
-import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.MemberHealth;
 import io.trijet.replication.detector.FailureDetector;
+import io.trijet.replication.report.ReportChannel;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.feature.Feature;
 import io.trijet.shard.state.StateChange;
-import java.lang.foreign.MemorySegment;
 import java.util.Map;
 
 /// Sends this node's retention settings and disk state to every other node once a second, and receives theirs. The
 /// leader of the first shard records the settings in its log. Owned by the first shard's lane.
 public final class RetentionExchange implements Feature {
-    /// The network channel for retention reports. No shard can have this name.
-    private static final String CHANNEL = "cluster retention";
+    private static final ReportChannel.Format<NodeReport> FORMAT = new ReportChannel.Format<>(
+            "cluster retention", NodeReport::encode, NodeReport::decode, BrokerMetric.REQUESTS_MALFORMED);
 
     private final ShardContext context;
     private final ClusterLog log;
     private final FailureDetector detector;
     private final ClusterRetention retention;
-    private final Network network;
+    private final ReportChannel<NodeReport> channel;
 
     public RetentionExchange(
             ShardContext context, ClusterLog log, FailureDetector detector, ClusterRetention retention) {
@@ -35,12 +34,13 @@ public final class RetentionExchange implements Feature {
         this.log = log;
         this.detector = detector;
         this.retention = retention;
-        network = context.environment().network();
+        channel = new ReportChannel<>(
+                FORMAT, this::readsReports, context.environment().network(), context.meter());
     }
 
     @Override
     public void start() {
-        network.onReceive(CHANNEL, context.lane(), this::received);
+        channel.open(context.lane(), retention::received);
     }
 
     @Override
@@ -49,19 +49,12 @@ public final class RetentionExchange implements Feature {
                 .filter(member -> member.getValue().state() == MemberHealth.State.DOWN)
                 .map(Map.Entry::getKey)
                 .toList());
-        send();
+        channel.sendToAll(context.config().otherIds(), retention.ownReport());
         record();
     }
 
-    private void send() {
-        var config = context.config();
-        var report = retention.ownReport().encode();
-        for (var member : config.members()) {
-            var node = member.node();
-            if (node.equals(config.self())) continue;
-            if (isUpgraded() || log.replication().supportsLevel(node, FeatureLevel.OWNERSHIP))
-                network.send(node, CHANNEL, report, MemorySegment.NULL);
-        }
+    private boolean readsReports(NodeId node) {
+        return isUpgraded() || log.replication().supportsLevel(node, FeatureLevel.OWNERSHIP);
     }
 
     /// Appends changes of the nodes' retention settings to the log, if this node is the leader. A single-node
@@ -80,12 +73,5 @@ public final class RetentionExchange implements Feature {
 
     private boolean isUpgraded() {
         return log.level().current() >= FeatureLevel.OWNERSHIP;
-    }
-
-    private void received(NodeId from, MemorySegment message) {
-        NodeReport.decode(message)
-                .ifPresentOrElse(
-                        report -> retention.received(from, report),
-                        () -> context.meter().add(BrokerMetric.REQUESTS_MALFORMED, 1));
     }
 }

@@ -8,23 +8,39 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 
 /// The client addresses of each shard on each member: one per shard, as RocketMQ's clients and tools expect of brokers,
 /// or the member's single address for all shards.
 ///
-/// A member of an earlier version has a single address, and so does every member until it has advertised its addresses
-/// (`AddressExchange`). Thread-safe.
+/// Members advertise their addresses (`AddressExchange`). One of an earlier version has a single address, and
+/// advertises none. Thread-safe.
 public final class ClientAddresses {
     private final NodeConfig config;
+    private final BooleanSupplier isUpgraded;
     private final Map<NodeId, List<Address>> reported = new ConcurrentHashMap<>();
     /// Connected members that have one address for all shards, or may run a version that advertises none.
     private final Set<NodeId> sharing = ConcurrentHashMap.newKeySet();
 
-    public ClientAddresses(NodeConfig config) {
+    /// Creates the table. `isUpgraded` returns true once every member runs a version that advertises its addresses.
+    public ClientAddresses(NodeConfig config, BooleanSupplier isUpgraded) {
+        this.isUpgraded = isUpgraded;
         this.config = config;
         report(config.self(), config.shardAddresses());
     }
 
+    /// Returns false if `of` has to guess, because the member has yet to advertise its addresses. A request without
+    /// a broker name reaches another shard at a guessed address.
+    public boolean isKnown(NodeId member, int shard) {
+        return shard == 0 || !isAwaited(member);
+    }
+
+    /// Returns whether the member is certain to advertise its addresses, and has not done so yet.
+    public boolean isAwaited(NodeId member) {
+        return !reported.containsKey(member) && !member.equals(config.self()) && isUpgraded.getAsBoolean();
+    }
+
+    /// Returns the shard's address on the member, or the member's configured address if it has advertised none.
     public Address of(NodeId member, int shard) {
         var addresses = reported.get(member);
         if (addresses == null) return config.member(member).broker();

@@ -23,15 +23,17 @@ class ClientAddressesTest {
         var members = List.of(
                 new NodeConfig.Member(SELF, OWN.getFirst(), new Address("10.0.0.1", 9_876)),
                 new NodeConfig.Member(OTHER, OF_OTHER.getFirst(), new Address("10.0.0.2", 9_876)));
-        return new ClientAddresses(new NodeConfig(
-                "trijet",
-                "id",
-                SELF,
-                members,
-                List.of("broker-a", "broker-b"),
-                ReplicationMode.RAFT,
-                NodeConfig.Settings.defaults(StorageConfig.withSegments(1 << 20), FlushMode.SYNC),
-                own));
+        return new ClientAddresses(
+                new NodeConfig(
+                        "trijet",
+                        "id",
+                        SELF,
+                        members,
+                        List.of("broker-a", "broker-b"),
+                        ReplicationMode.RAFT,
+                        NodeConfig.Settings.defaults(StorageConfig.withSegments(1 << 20), FlushMode.SYNC),
+                        own),
+                () -> true);
     }
 
     /// A node may be started while another is down for days: what is asked of one broker name concerns that one

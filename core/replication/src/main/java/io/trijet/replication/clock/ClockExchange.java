@@ -7,7 +7,7 @@ import io.trijet.environment.Meter;
 import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.ReplicationMetric;
-import java.lang.foreign.MemorySegment;
+import io.trijet.replication.report.ReportChannel;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,9 +19,9 @@ import java.util.function.Supplier;
 ///
 /// Owned by the lane `node`. A slow response is ignored. A member whose version does not listen on this channel never
 /// responds: it is queried for a while after each connection, and its clock remains unknown.
-final class ClockExchange implements Network.Receiver {
-    /// The name of the network channel, which cannot collide with a shard's name.
-    static final String CHANNEL = "wall clocks";
+final class ClockExchange implements ReportChannel.Listener<ClockMessage> {
+    private static final ReportChannel.Format<ClockMessage> FORMAT = new ReportChannel.Format<>(
+            "wall clocks", ClockMessage::encode, ClockMessage::decode, ReplicationMetric.MALFORMED);
 
     private static final int MAX_REQUESTS = 10;
 
@@ -33,8 +33,7 @@ final class ClockExchange implements Network.Receiver {
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     private final Clock clock;
-    private final Network network;
-    private final Meter meter;
+    private final ReportChannel<ClockMessage> channel;
     private final Supplier<OptionalLong> knownMillis;
     private final Runnable whenAnswered;
     private final Map<NodeId, Peer> connected = new TreeMap<>();
@@ -61,14 +60,13 @@ final class ClockExchange implements Network.Receiver {
     ClockExchange(
             Clock clock, Network network, Meter meter, Supplier<OptionalLong> knownMillis, Runnable whenAnswered) {
         this.clock = clock;
-        this.network = network;
-        this.meter = meter;
+        channel = new ReportChannel<>(FORMAT, ReportChannel.EVERY_VERSION, network, meter);
         this.knownMillis = knownMillis;
         this.whenAnswered = whenAnswered;
     }
 
     void start(Lane lane) {
-        network.onReceive(CHANNEL, lane, this);
+        channel.open(lane, this);
     }
 
     /// Returns the wall clocks that connected members have reported, as offsets from the local monotonic clock.
@@ -105,22 +103,18 @@ final class ClockExchange implements Network.Receiver {
     }
 
     private void send(NodeId member, boolean isRequest, long askedNanos) {
-        var message = new ClockMessage(isRequest, askedNanos, clock.wallMillis(), knownMillis.get());
-        network.send(member, CHANNEL, message.encode(), MemorySegment.NULL);
+        channel.send(member, new ClockMessage(isRequest, askedNanos, clock.wallMillis(), knownMillis.get()));
     }
 
     @Override
-    public void received(NodeId from, MemorySegment bytes) {
-        var message = ClockMessage.decode(bytes);
-        if (message.isEmpty()) {
-            meter.add(ReplicationMetric.MALFORMED, 1);
-        } else if (message.get().isRequest()) {
-            send(from, false, message.get().requestNanos());
+    public void received(NodeId from, ClockMessage message) {
+        if (message.isRequest()) {
+            send(from, false, message.requestNanos());
             // The member supports this protocol; it may have missed earlier requests while it was starved
             // of CPU time.
             connected.computeIfPresent(from, (_, peer) -> peer.responsive());
         } else {
-            onResponse(from, message.get());
+            onResponse(from, message);
         }
     }
 

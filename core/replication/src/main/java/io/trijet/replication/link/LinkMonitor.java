@@ -3,11 +3,11 @@ package io.trijet.replication.link;
 
 import io.trijet.environment.Clock;
 import io.trijet.environment.Lane;
-import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.detector.FailureDetector;
+import io.trijet.replication.report.ReportChannel;
 import io.trijet.replication.wire.MalformedMemberMessageException;
 import java.lang.foreign.MemorySegment;
 import java.util.HashSet;
@@ -24,14 +24,16 @@ import org.slf4j.LoggerFactory;
 ///
 /// A path is used only while the member replies to probes along it, so a dead member never looks connected. Owned by
 /// the lane `node`.
-final class LinkMonitor implements Network.Receiver {
-    private static final String REPORTS = "link reports";
+final class LinkMonitor implements ReportChannel.Listener<LinkReport> {
+    private static final ReportChannel.Format<LinkReport> FORMAT = new ReportChannel.Format<>(
+            "link reports", LinkReport::encode, LinkMonitor::decode, ReplicationMetric.MALFORMED);
     private static final String PROBES = "link probes";
     private static final String REPLIES = "link replies";
     private static final Logger LOG = LoggerFactory.getLogger(LinkMonitor.class);
 
     private final NodeLinks links;
     private final RelayHops hops;
+    private final ReportChannel<LinkReport> channel;
     private final FailureDetector detector;
     private final FeatureLevel level;
     private final Clock clock;
@@ -63,13 +65,19 @@ final class LinkMonitor implements Network.Receiver {
         this.level = level;
         this.clock = clock;
         this.pathChanged = pathChanged;
+        channel = new ReportChannel<>(FORMAT, _ -> isEnabled(), hops.direct(), hops.meter());
     }
 
     void start(Lane lane) {
-        hops.direct().onReceive(REPORTS, lane, this);
+        channel.open(lane, this);
         hops.onArrival(
-                PROBES, lane, message -> decode(message.payload()).ifPresent(probe -> probed(message.path(), probe)));
-        hops.onArrival(REPLIES, lane, message -> decode(message.payload()).ifPresent(reply -> replied(message, reply)));
+                PROBES,
+                lane,
+                message -> channel.decode(message.payload()).ifPresent(probe -> probed(message.path(), probe)));
+        hops.onArrival(
+                REPLIES,
+                lane,
+                message -> channel.decode(message.payload()).ifPresent(reply -> replied(message, reply)));
         detector.afterCheck(this::roundIfDue);
     }
 
@@ -93,8 +101,7 @@ final class LinkMonitor implements Network.Receiver {
 
     private void reportToAll(LinkReport.Reach reach) {
         for (var peer : links.all())
-            if (peer.isConnected() && isMember(peer.member()))
-                hops.direct().send(peer.member(), REPORTS, report(peer, reach), MemorySegment.NULL);
+            if (peer.isConnected() && isMember(peer.member())) channel.send(peer.member(), report(peer, reach));
     }
 
     private void check(PeerLink peer, LinkReport.Reach reach) {
@@ -117,12 +124,12 @@ final class LinkMonitor implements Network.Receiver {
         return detector.all().containsKey(node);
     }
 
-    private MemorySegment report(PeerLink to, LinkReport.Reach reach) {
-        return new LinkReport(links.boot(), links.round(), to.echo(), reach).encode();
+    private LinkReport report(PeerLink to, LinkReport.Reach reach) {
+        return new LinkReport(links.boot(), links.round(), to.echo(), reach);
     }
 
-    private void probe(RelayPath path, MemorySegment report) {
-        hops.send(new RelayedMessage(links.boot(), 0, 0, path, PROBES, report), MemorySegment.NULL);
+    private void probe(RelayPath path, LinkReport report) {
+        hops.send(new RelayedMessage(links.boot(), 0, 0, path, PROBES, report.encode()), MemorySegment.NULL);
     }
 
     /// Replies to a probe. If this node needs a path too, it probes first, so that both ends are connected before
@@ -136,7 +143,7 @@ final class LinkMonitor implements Network.Receiver {
         var report = report(peer, links.reach());
         if (peer.detour().isEmpty() && probedBack.add(peer.member())) probe(back, report);
         hops.send(
-                new RelayedMessage(links.boot(), probe.boot(), probe.round(), back, REPLIES, report),
+                new RelayedMessage(links.boot(), probe.boot(), probe.round(), back, REPLIES, report.encode()),
                 MemorySegment.NULL);
     }
 
@@ -148,13 +155,11 @@ final class LinkMonitor implements Network.Receiver {
     }
 
     @Override
-    public void received(NodeId from, MemorySegment bytes) {
-        var report = decode(bytes);
-        if (report.isEmpty() || !isMember(from)) return;
+    public void received(NodeId from, LinkReport report) {
+        if (!isMember(from)) return;
         hasReceivedReport = true;
-        links.add(from).reported(report.get());
-        for (var target : report.get().reach().unreachable())
-            links.find(target).ifPresent(peer -> peer.relayLost(from));
+        links.add(from).reported(report);
+        for (var target : report.reach().unreachable()) links.find(target).ifPresent(peer -> peer.relayLost(from));
         announceAll();
     }
 
@@ -172,7 +177,7 @@ final class LinkMonitor implements Network.Receiver {
         if (links.isIsolated()) roundsSinceIsolation = 0;
         announceAll();
         // Members for which this node relays must learn of a crash as fast as over a direct link.
-        if (isEnabled()) reportToAll(links.reach());
+        reportToAll(links.reach());
     }
 
     private void announceAll() {
@@ -197,11 +202,10 @@ final class LinkMonitor implements Network.Receiver {
         pathChanged.accept(member);
     }
 
-    private Optional<LinkReport> decode(MemorySegment bytes) {
+    private static Optional<LinkReport> decode(MemorySegment bytes) {
         try {
             return Optional.of(LinkReport.decode(bytes));
         } catch (MalformedMemberMessageException _) {
-            hops.meter().add(ReplicationMetric.MALFORMED, 1);
             return Optional.empty();
         }
     }

@@ -70,17 +70,18 @@ public final class NodeSite implements Sites {
         this.environment = environment;
         lane = environment.lanes().apply(FailureDetector.CHANNEL);
         slowness = new SlowNodeWatch(detector, environment);
+        roundNanos = sources.heartbeat.toNanos() * HEARTBEATS_IN_A_ROUND;
         reports = new PeerReports(
                 environment,
+                Duration.ofNanos(FRESH_ROUNDS * roundNanos),
                 () -> slowness.standing(settings().zone()),
                 () -> isRelaxed() && level.current() >= FeatureLevel.ACCOUNTS);
-        roundNanos = sources.heartbeat.toNanos() * HEARTBEATS_IN_A_ROUND;
         evaluatedNanos = environment.clock().nanos() - roundNanos;
         isRelaxed = environment.disk().exists(RELAXED_FILE);
     }
 
     public void start() {
-        environment.network().onReceive(PeerReports.CHANNEL, lane, reports);
+        reports.start(lane);
         detector.afterCheck(this::check);
         if (isRelaxed()) LOG.warn("why=\"{}\"", RELAXED_WARNING);
     }
@@ -99,7 +100,7 @@ public final class NodeSite implements Sites {
             detector.yieldWhile(
                     "may-lead", settings.mayLead() ? Optional.empty() : Optional.of("it has may-lead = false"));
         mayLead = settings.mayLead();
-        slowness.evaluate(reports.receivedSince(now - FRESH_ROUNDS * roundNanos), settings);
+        slowness.evaluate(reports.fresh(), settings);
         reports.sendToAll();
         environment.meter().set(ReplicationMetric.ZONES_RELAXED, isRelaxed() ? 1 : 0);
     }

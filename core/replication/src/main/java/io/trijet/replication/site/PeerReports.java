@@ -2,17 +2,17 @@
 package io.trijet.replication.site;
 
 import io.trijet.environment.Environment;
-import io.trijet.environment.Network;
+import io.trijet.environment.Lane;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.ReplicationMetric;
-import java.lang.foreign.MemorySegment;
+import io.trijet.replication.report.LatestReports;
+import io.trijet.replication.report.ReportChannel;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -22,62 +22,71 @@ import java.util.stream.Stream;
 /// Owned by the lane `node`; `reporters`, `zoneOf` and `isRelaxed` may be called from any thread. A member of an
 /// earlier version does not listen on this channel: it gets a few reports after each connection, and no more unless it
 /// sends one.
-final class PeerReports implements Network.Receiver {
-    /// The name of the network channel, which cannot collide with a shard's name.
-    static final String CHANNEL = "peer reports";
+final class PeerReports implements ReportChannel.Listener<PeerReport> {
+    private static final ReportChannel.Format<PeerReport> FORMAT = new ReportChannel.Format<>(
+            "peer reports", PeerReport::encode, PeerReport::decode, ReplicationMetric.MALFORMED);
 
     private static final int MAX_UNANSWERED = 10;
 
     private final Environment environment;
     private final Supplier<PeerReport.Standing> own;
     private final BooleanSupplier reportsRelaxed;
+    private final ReportChannel<PeerReport> channel;
     private final Map<NodeId, Peer> connected = new TreeMap<>();
-    /// The zone of each member. Entries in this map and the next two survive a disconnect, because they are needed
-    /// most when a zone is unreachable.
-    private final Map<NodeId, String> zones = new ConcurrentHashMap<>();
-    private final Map<NodeId, Boolean> relaxed = new ConcurrentHashMap<>();
+
+    /// This and `shortestTrips` survive a disconnect, because they are needed most when a zone is unreachable.
+    private final LatestReports<PeerReport> latest;
+
     private final Map<NodeId, Long> shortestTrips = new HashMap<>();
 
+    /// One connection to a member.
     private static final class Peer {
         final RecentDurations trips = new RecentDurations();
-        Optional<PeerReport> last = Optional.empty();
-        long lastContactNanos;
-        int unanswered;
+        boolean hasReported;
+        long sentCount;
     }
 
     /// A member's last report, with the current and the shortest observed round-trip time to it.
     record Received(NodeId member, PeerReport.Standing standing, long tripNanos, long shortestTripNanos) {}
 
-    PeerReports(Environment environment, Supplier<PeerReport.Standing> own, BooleanSupplier reportsRelaxed) {
+    PeerReports(
+            Environment environment,
+            Duration maxAge,
+            Supplier<PeerReport.Standing> own,
+            BooleanSupplier reportsRelaxed) {
         this.reportsRelaxed = reportsRelaxed;
         this.environment = environment;
         this.own = own;
+        channel = new ReportChannel<>(FORMAT, this::mayListen, environment.network(), environment.meter());
+        latest = new LatestReports<>(environment.clock(), maxAge);
+    }
+
+    void start(Lane lane) {
+        channel.open(lane, this);
     }
 
     /// Returns the members that have sent a report since this node started.
     Stream<NodeId> reporters() {
-        return zones.keySet().stream();
+        return latest.reporters();
     }
 
     /// Returns the member's zone; an empty string if it has not reported one.
     String zoneOf(NodeId member) {
-        return zones.getOrDefault(member, "");
+        return latest.last(member).map(report -> report.standing().zone()).orElse("");
     }
 
     boolean isRelaxed(NodeId member) {
-        return relaxed.getOrDefault(member, false);
+        return latest.last(member).filter(PeerReport::isRelaxed).isPresent();
     }
 
-    /// Returns the last report of each connected member that has reported since `nanos`.
-    List<Received> receivedSince(long nanos) {
+    /// Returns the fresh reports that have arrived on the members' current connections.
+    List<Received> fresh() {
         var reports = new ArrayList<Received>();
-        connected.forEach((member, peer) -> {
-            if (peer.last.isPresent() && peer.lastContactNanos - nanos >= 0)
+        latest.allFresh().forEach((member, report) -> {
+            var peer = connected.get(member);
+            if (peer != null && peer.hasReported)
                 reports.add(new Received(
-                        member,
-                        peer.last.get().standing(),
-                        peer.trips.median(),
-                        shortestTrips.getOrDefault(member, 0L)));
+                        member, report.standing(), peer.trips.median(), shortestTrips.getOrDefault(member, 0L)));
         });
         return reports;
     }
@@ -86,30 +95,30 @@ final class PeerReports implements Network.Receiver {
         connected.forEach(this::send);
     }
 
+    private boolean mayListen(NodeId member) {
+        var peer = connected.get(member);
+        return peer != null && (peer.hasReported || peer.sentCount < MAX_UNANSWERED);
+    }
+
     private void send(NodeId member, Peer peer) {
-        if (peer.last.isEmpty() && peer.unanswered >= MAX_UNANSWERED) return;
-        if (peer.last.isEmpty()) peer.unanswered++;
         long now = environment.clock().nanos();
-        long held = peer.last.isEmpty() ? RecentDurations.UNKNOWN : Math.max(0, now - peer.lastContactNanos);
-        var report = new PeerReport(
-                now, peer.last.map(PeerReport::sentNanos).orElse(0L), held, own.get(), reportsRelaxed.getAsBoolean());
-        environment.network().send(member, CHANNEL, report.encode(), MemorySegment.NULL);
+        long echo = 0;
+        long held = RecentDurations.UNKNOWN;
+        if (peer.hasReported) {
+            echo = latest.last(member).orElseThrow().sentNanos();
+            held = Math.max(0, now - latest.arrivalNanos(member).orElseThrow());
+        }
+        channel.send(member, new PeerReport(now, echo, held, own.get(), reportsRelaxed.getAsBoolean()));
+        peer.sentCount++;
     }
 
     @Override
-    public void received(NodeId from, MemorySegment bytes) {
-        var report = PeerReport.decode(bytes);
+    public void received(NodeId from, PeerReport report) {
         var peer = connected.get(from);
-        if (report.isEmpty()) environment.meter().add(ReplicationMetric.MALFORMED, 1);
-        else if (peer != null) receive(from, peer, report.get());
-    }
-
-    private void receive(NodeId from, Peer peer, PeerReport report) {
+        if (peer == null) return;
         long now = environment.clock().nanos();
-        peer.last = Optional.of(report);
-        peer.lastContactNanos = now;
-        relaxed.put(from, report.isRelaxed());
-        zones.put(from, report.standing().zone());
+        peer.hasReported = true;
+        latest.put(from, report);
         long trip = now - report.echoNanos() - report.heldNanos();
         if (report.heldNanos() == RecentDurations.UNKNOWN || trip < 0) return;
         peer.trips.add(trip);
