@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.cluster.forming;
+import io.trijet.environment.ReadPriority;
+import io.trijet.environment.Job;
+import io.trijet.environment.Scope;
 
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.cluster.config.ClusterNodes;
@@ -127,7 +130,7 @@ public final class ClusterForming {
     /// on the lane.
     public void start() {
         if (isDecided) report();
-        else pollPeers();
+        else Job.in(Scope.on(lane), "forming the cluster", ReadPriority.BACKGROUND, this::pollPeers).run();
         network.onReceive(CHANNEL, lane, new Incoming());
     }
 
@@ -137,15 +140,15 @@ public final class ClusterForming {
         return why.isEmpty() ? Optional.empty() : Optional.of(why);
     }
 
-    private void pollPeers() {
-        if (isDecided) return;
+    private Job.Next pollPeers() {
+        if (isDecided) return Job.Next.DONE;
         peers.forEach((member, peer) -> {
             if (peer.unformed.isEmpty()) peer.requestCount++;
             send(member, Kind.ASK, requestNumber, configured(""));
         });
         decide();
         describe();
-        lane.at(clock.nanos() + POLL_INTERVAL_NANOS, this::pollPeers);
+        return new Job.Next.At(clock.nanos() + POLL_INTERVAL_NANOS);
     }
 
     private void send(NodeId to, Kind kind, long answered, SortedMap<NodeId, String> list) {

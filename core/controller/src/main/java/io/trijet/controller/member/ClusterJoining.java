@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.controller.member;
+import io.trijet.environment.ReadPriority;
+import io.trijet.environment.Job;
+import io.trijet.environment.Scope;
 
 import io.trijet.environment.Address;
 import io.trijet.environment.Environment;
@@ -31,11 +34,11 @@ public final class ClusterJoining {
 
     private final Environment environment;
     private final Lane lane;
+    private final Scope scope;
     private final List<NodeId> members;
     private final Optional<Address> own;
     private int requests;
     private int unanswered;
-    private boolean isOver;
     private volatile String waitsFor = "";
 
     /// Creates the join procedure. `members` lists the other nodes, and must not be empty. `own` is the address at
@@ -44,18 +47,19 @@ public final class ClusterJoining {
         this.members = List.copyOf(members);
         this.environment = environment;
         this.lane = lane;
+        scope = Scope.on(lane);
         this.own = own;
     }
 
     /// Starts sending periodic disk reports and join requests. Must be called on the lane.
     public void start() {
         environment.network().onReceive(Network.JOINING, lane, this::received);
-        sendRequests();
+        Job.in(scope, "joining the cluster", ReadPriority.BACKGROUND, this::sendRequests).run();
     }
 
     /// Stops sending reports and requests. Must be called on the lane.
     public void stop() {
-        isOver = true;
+        scope.close();
         waitsFor = "";
     }
 
@@ -66,8 +70,7 @@ public final class ClusterJoining {
         return why.isEmpty() ? Optional.empty() : Optional.of(why);
     }
 
-    private void sendRequests() {
-        if (isOver) return;
+    private Job.Next sendRequests() {
         if (own.isPresent() && unanswered++ == ATTEMPTS_PER_MEMBER * members.size())
             setWaitReason("none of " + members + " responds. Start them with the same cluster-id and secret-file");
         var asked = members.get(requests++ % members.size());
@@ -82,11 +85,11 @@ public final class ClusterJoining {
             unanswered = 0;
             setWaitReason("its free disk space cannot be determined: " + e.getMessage());
         }
-        lane.at(environment.clock().nanos() + RETRY_NANOS, this::sendRequests);
+        return new Job.Next.At(environment.clock().nanos() + RETRY_NANOS);
     }
 
     private void received(NodeId from, MemorySegment answer) {
-        if (isOver || answer.byteSize() > MAX_RESPONSE_BYTES) return;
+        if (!scope.isOpen() || answer.byteSize() > MAX_RESPONSE_BYTES) return;
         unanswered = 0;
         setWaitReason(HeapBytes.text(answer));
     }

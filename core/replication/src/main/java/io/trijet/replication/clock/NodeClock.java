@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.clock;
+import io.trijet.environment.ReadPriority;
+import io.trijet.environment.Job;
+import io.trijet.environment.Scope;
 
 import io.trijet.environment.Clock;
 import io.trijet.environment.Environment;
@@ -39,6 +42,7 @@ public final class NodeClock implements Clock {
     private final Clock wall;
     private final IntSupplier members;
     private final Lane lane;
+    private final Scope scope;
     private final ClockExchange exchange;
     private final TwoSlotFile file;
     private volatile TimeInUse time;
@@ -51,7 +55,6 @@ public final class NodeClock implements Clock {
     private ClockWarning.Kind warned = ClockWarning.Kind.NONE;
     private long newestStoredMillis;
     private long seconds;
-    private boolean isClosed;
 
     /// Creates the clock, and reads when the data directory was last in use. `members` supplies the current number
     /// of nodes in the cluster.
@@ -60,6 +63,7 @@ public final class NodeClock implements Clock {
         this.members = members;
         wall = environment.clock();
         lane = environment.lanes().apply(FailureDetector.CHANNEL);
+        scope = Scope.on(lane);
         exchange = new ClockExchange(wall, environment.network(), environment.meter(), this::knownMillis, this::decide);
         file = new TwoSlotFile(environment.disk(), FILE, ClockMemory.MAX_BYTES, SLOT_DISTANCE);
         long nanos = wall.nanos();
@@ -107,17 +111,16 @@ public final class NodeClock implements Clock {
     /// Starts comparing clocks with the other members. Call once, from any thread.
     public void start() {
         exchange.start(lane);
-        lane.post(this::tick);
+        scope.post(Job.in(scope, "comparing clocks", ReadPriority.BACKGROUND, this::tick)::run);
     }
 
-    private void tick() {
-        if (isClosed) return;
+    private Job.Next tick() {
         if (seconds % SECONDS_PER_REQUEST == 0) exchange.requestAll();
         decide();
         warn();
         if (seconds % SECONDS_PER_SAVE == 0) save();
         seconds++;
-        lane.at(HeartbeatSchedule.after(wall.nanos(), INTERVAL), this::tick);
+        return new Job.Next.At(HeartbeatSchedule.after(wall.nanos(), INTERVAL));
     }
 
     private void decide() {
@@ -147,8 +150,7 @@ public final class NodeClock implements Clock {
 
     /// Requests the members' clocks now, without waiting for the next periodic request. Thread-safe.
     public void compare() {
-        lane.post(() -> {
-            if (isClosed) return;
+        scope.post(() -> {
             decide();
             exchange.requestAll();
         });
@@ -211,7 +213,8 @@ public final class NodeClock implements Clock {
 
     private void save() {
         try {
-            if (!file.isFree()) return;
+            // A response or a confirmation can arrive after the file was closed.
+            if (!scope.isOpen() || !file.isFree()) return;
             saved = memory();
             file.write(saved.encode(), lane, NodeClock::stop);
         } catch (IOException e) {
@@ -235,10 +238,9 @@ public final class NodeClock implements Clock {
     }
 
     private void end() {
-        isClosed = true;
-        try {
+        scope.close();
+        try (file) {
             file.writeDurably(memory().encode());
-            file.close();
         } catch (IOException e) {
             LOG.warn("cannot write the clock state, deletion by age may be slightly delayed why={}", e.toString());
         }

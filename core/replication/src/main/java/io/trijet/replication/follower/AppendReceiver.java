@@ -1,5 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.follower;
+import java.util.Optional;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import io.trijet.environment.Job;
+import io.trijet.environment.Scope;
 
 import io.trijet.consensus.SnapshotRule;
 import io.trijet.environment.CachedReads;
@@ -8,7 +13,6 @@ import io.trijet.environment.DiskPurpose;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.replication.log.ColdRetry;
 import io.trijet.replication.member.MemberParts;
 import io.trijet.replication.member.ReplicaContext;
 import io.trijet.replication.snapshot.SnapshotReceiver;
@@ -47,11 +51,14 @@ public final class AppendReceiver {
     private final MemberParts parts;
     private final ReplicaContext context;
     private final SnapshotReceiver snapshot;
-    private final ColdRetry retry;
+    private final Scope scope;
+    private final Job aligning;
     private final CatchUpRounds catchUp = new CatchUpRounds();
+    /// The latest request that has had to wait for a load.
+    private @Nullable Align waiting;
+
     private long link;
     private boolean isAligned;
-    private boolean isStopped;
     private boolean isCorruptReported;
     private boolean awaitsSnapshot;
     private long leaderSafeEnd;
@@ -63,15 +70,19 @@ public final class AppendReceiver {
     private long cutBytes;
     private long cutMessages;
 
-    public AppendReceiver(NodeId from, long term, ReplicationMode mode, MemberParts parts, ReplicaContext context) {
+    /// Creates a receiver that closes with `parent` at the latest.
+    public AppendReceiver(NodeId from, long term, ReplicationMode mode, MemberParts parts, ReplicaContext context, Scope parent) {
         this.from = from;
         this.term = term;
         this.mode = mode;
         this.parts = parts;
         this.context = context;
-        this.retry = new ColdRetry(parts.local(), parts.lane(), parts.tuning());
         this.snapshot = new SnapshotReceiver(
                 parts.config().limits().checkpointBytes(), parts.store().newSpool(parts.tuning()));
+        scope = Scope.on(parent);
+        // A member that has failed must leave its disk alone, which `attempt` ensures.
+        scope.whenClosed(() -> parts.local().attempt(this::release));
+        aligning = parts.local().job(scope, "aligning the log", () -> repeat(Objects.requireNonNull(waiting)));
     }
 
     public NodeId from() {
@@ -115,18 +126,22 @@ public final class AppendReceiver {
             if (mayDiscard(position, align.lossy())) stopForRefetch(align.common());
             return;
         }
-        try {
-            if (isSame(align.common(), CachedReads.attempt(() -> log.pointAt(position))))
-                continueAt(
-                        align, CachedReads.attempt(() -> parts.local().state().isRebuildable(position)));
-        } catch (ColdReadException cold) {
-            retry.after(cold, () -> repeat(align));
-        }
+        var own = readFor(align, () -> log.pointAt(position));
+        if (own.isEmpty() || !isSame(align.common(), own.get())) return;
+        var isRebuildable = readFor(align, () -> parts.local().state().isRebuildable(position));
+        if (isRebuildable.isPresent()) continueAt(align, isRebuildable.get());
     }
 
-    /// Handles a request that has waited for the disk, unless the role has ended or the request was answered.
+    /// Returns the result of `read`, or empty if `align` will be repeated after a load.
+    private <T> Optional<T> readFor(Align align, CachedReads.Read<T, IOException> read) throws IOException {
+        var result = aligning.readOrLoad(read);
+        if (result.isEmpty()) waiting = align;
+        return result;
+    }
+
+    /// Handles a request that has waited for the disk, unless it was answered or replaced.
     private void repeat(Align align) throws IOException {
-        if (!isStopped && !isAligned && align.link() == link) align(align);
+        if (!isAligned && align.link() == link) align(align);
     }
 
     /// Makes the log end at the point that both logs share, and responds, unless the truncation must wait.
@@ -420,16 +435,15 @@ public final class AppendReceiver {
         parts.local().state().adopt(whole);
     }
 
-    /// Frees a partially received snapshot, and abandons work that waits for the disk. Must be called before this
-    /// receiver is dropped.
-    public void stop() {
-        isStopped = true;
-        try {
-            snapshot.discard();
-            parts.local().truncation().cancel();
-        } catch (IOException e) {
-            context.fail(e);
-        }
+    /// Ends this receiver before its parent scope closes.
+    public void close() {
+        scope.close();
+    }
+
+    /// Frees a partially received snapshot, and abandons a truncation that is being prepared.
+    private void release() throws IOException {
+        snapshot.discard();
+        parts.local().truncation().cancel();
     }
 
     private boolean keepsUnshared(LogPoint resumeAt) throws IOException {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.follower;
+import io.trijet.environment.Scope;
 
 import io.trijet.environment.NodeId;
 import io.trijet.replication.Leadership;
@@ -36,6 +37,7 @@ public final class FollowerRole implements ReplicaRole {
     private final ReplicationMode mode;
     private final MemberParts parts;
     private final ReplicaContext context;
+    private final Scope scope;
     // The receiver of the leader's log; null until the leader of this term starts to replicate.
     private @Nullable AppendReceiver receiver;
     // The sender of this log's tail to a member that is being promoted in this term; otherwise null.
@@ -51,6 +53,7 @@ public final class FollowerRole implements ReplicaRole {
         this.mode = mode;
         this.parts = parts;
         this.context = context;
+        scope = Scope.on(parts.scope());
     }
 
     @Override
@@ -126,11 +129,11 @@ public final class FollowerRole implements ReplicaRole {
     }
 
     private AppendReceiver leader(NodeId from) {
-        if (donation != null) donation.stop();
+        if (donation != null) donation.close();
         donation = null;
         var following = receiver;
         if (following == null) {
-            following = new AppendReceiver(from, term, mode, parts, context);
+            following = new AppendReceiver(from, term, mode, parts, context, scope);
             receiver = following;
             context.leadershipChanged();
         }
@@ -147,8 +150,8 @@ public final class FollowerRole implements ReplicaRole {
         boolean isLate = receiver != null || donate.link() <= donatedLink;
         if (isLate) return;
         donatedLink = donate.link();
-        if (donation != null) donation.stop();
-        donation = new FollowerReplicator(opener.orElseThrow(), term, parts, context, OptionalLong.of(donate.link()));
+        if (donation != null) donation.close();
+        donation = new FollowerReplicator(opener.orElseThrow(), term, parts, context, OptionalLong.of(donate.link()), scope);
         donation.startHandshake();
     }
 
@@ -172,7 +175,6 @@ public final class FollowerRole implements ReplicaRole {
 
     @Override
     public void end(String why) {
-        if (receiver != null) receiver.stop();
-        if (donation != null) donation.stop();
+        scope.close();
     }
 }

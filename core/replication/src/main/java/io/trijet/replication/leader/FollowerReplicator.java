@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.leader;
+import org.jspecify.annotations.Nullable;
+import io.trijet.environment.Job;
+import io.trijet.environment.Scope;
 
 import io.trijet.consensus.SnapshotRule;
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.ReplicationMetric;
-import io.trijet.replication.log.ColdRetry;
 import io.trijet.replication.log.ReplicatedLog;
 import io.trijet.replication.member.MemberParts;
 import io.trijet.replication.member.ReplicaContext;
@@ -39,12 +41,16 @@ public final class FollowerReplicator {
     private final MemberParts parts;
     private final ReplicaContext context;
     private final OptionalLong givenLink;
-    private final ColdRetry retry;
+    private final Scope scope;
+    private final Job repeating;
+    private final Job resuming;
+
+    /// The latest response of the follower that has had to wait for a load.
+    private @Nullable MemberMessage waiting;
+
     private Progress progress = new Idle();
     private long sentNanos;
-    private boolean isResuming;
     private boolean isTimed;
-    private boolean isStopped;
     private boolean trails;
     /// The end of the log when the current replication stream started.
     private long logEndAtStreamStart;
@@ -89,14 +95,17 @@ public final class FollowerReplicator {
     }
 
     /// Creates a replicator. `givenLink` is the session id to use if the receiver has requested one; otherwise each
-    /// session gets a new id.
-    public FollowerReplicator(NodeId to, long term, MemberParts parts, ReplicaContext context, OptionalLong givenLink) {
+    /// session gets a new id. It closes with `parent`, the scope of its term, at the latest: the log may then receive
+    /// records of a later term, which must not be sent in this one.
+    public FollowerReplicator(NodeId to, long term, MemberParts parts, ReplicaContext context, OptionalLong givenLink, Scope parent) {
         this.to = to;
         this.term = term;
         this.parts = parts;
         this.context = context;
         this.givenLink = givenLink;
-        retry = new ColdRetry(parts.local(), parts.lane(), parts.tuning());
+        scope = Scope.on(parent);
+        repeating = parts.local().job(scope, "starting to replicate", this::repeat);
+        resuming = parts.local().job(scope, "replicating", () -> ship(parts.clock().nanos()));
     }
 
     public NodeId to() {
@@ -159,29 +168,22 @@ public final class FollowerReplicator {
 
     /// Sends newly written records to the follower.
     void ship(long nowNanos) throws IOException {
-        assert !isStopped : "replicates to " + to + " after its role in term " + term + " has ended";
+        assert scope.isOpen() || parts.local().isDead() : "replicates to " + to + " after its role in term " + term + " has ended";
         if (!(progress instanceof Streaming(var stream))) return;
         if (stream.isBehindLogStart()) {
             startHandshake();
             return;
         }
-        boolean hasMore = stream.ship(nowNanos);
-        if (hasMore && !isResuming) {
-            isResuming = true;
-            parts.lane().yieldThen(() -> {
-                isResuming = false;
-                resume();
-            });
-        }
+        if (stream.ship(nowNanos)) resuming.wake();
         if (stream.isHeldBack(nowNanos) && !isTimed) {
             isTimed = true;
             // The pause may be shortened meanwhile, so check it at least once per heartbeat.
             long dueNanos = Math.min(
                     stream.heldUntil(),
                     nowNanos + parts.config().pace().heartbeat().toNanos());
-            parts.lane().at(dueNanos, () -> {
+            scope.at(dueNanos, () -> {
                 isTimed = false;
-                resume();
+                resuming.run();
             });
         }
     }
@@ -193,19 +195,9 @@ public final class FollowerReplicator {
         if (progress instanceof Streaming(var stream)) stream.trail(newTrails);
     }
 
-    /// Stops sending when the role ends. The log may then receive records of a later term, which must not be sent
-    /// in this one.
-    public void stop() {
-        isStopped = true;
-    }
-
-    private void resume() {
-        if (isStopped || parts.local().isDead()) return;
-        try {
-            ship(parts.clock().nanos());
-        } catch (IOException e) {
-            context.fail(e);
-        }
+    /// Ends this replicator before its term does.
+    public void close() {
+        scope.close();
     }
 
     public void hello(Hello hello) throws IOException {
@@ -216,21 +208,23 @@ public final class FollowerReplicator {
             if (!isEmpty && context.canDeleteReplica(to)) context.send(to, new DeleteReplica(term, context.nextLink()));
             return;
         }
-        try {
-            if (progress instanceof Handshaking(long nonce) && hello.isResponse() && hello.link() >= nonce)
-                align(hello.state());
-        } catch (ColdReadException cold) {
-            repeatAfter(cold, () -> hello(hello));
-        }
+        if (progress instanceof Handshaking(long nonce) && hello.isResponse() && hello.link() >= nonce) align(hello);
     }
 
-    private void repeatAfter(ColdReadException cold, ReplicatedLog.Work step) {
-        retry.after(cold, () -> {
-            if (!isStopped) step.run();
-        });
+    /// Returns the result of `read`, or empty if `response` will be handled again after a load.
+    private <T> Optional<T> readFor(MemberMessage response, CachedReads.Read<T, IOException> read) throws IOException {
+        var result = repeating.readOrLoad(read);
+        if (result.isEmpty()) waiting = response;
+        return result;
     }
 
-    private void align(MemberMessage.State state) throws IOException, ColdReadException {
+    private void repeat() throws IOException {
+        if (waiting instanceof Hello hello) hello(hello);
+        else if (waiting instanceof Aligned aligned) aligned(aligned);
+    }
+
+    private void align(Hello hello) throws IOException {
+        var state = hello.state();
         var log = parts.local().log();
         long startTerm = log.pointAt(log.startPosition()).term();
         var common = SnapshotRule.continuation(LogOutlines.history(log), startTerm, LogOutlines.of(state));
@@ -241,14 +235,15 @@ public final class FollowerReplicator {
         long link = givenLink.orElseGet(context::nextLink);
         sentNanos = parts.clock().nanos();
         if (common.isEmpty()) {
-            snapshot(link, CachedReads.attempt(() -> SnapshotSender.ofWholeLog(parts, state)));
+            readFor(hello, () -> SnapshotSender.ofWholeLog(parts, state)).ifPresent(whole -> snapshot(link, whole));
             return;
         }
-        long position = common.getAsLong();
+        var point = readFor(hello, () -> log.pointAt(common.getAsLong()));
+        if (point.isEmpty()) return;
         var message = new Align(
                 term,
                 link,
-                CachedReads.attempt(() -> log.pointAt(position)),
+                point.get(),
                 state.last(),
                 parts.local().safeEnd(),
                 parts.store().remembered().lossy());
@@ -301,12 +296,8 @@ public final class FollowerReplicator {
     /// Sends a snapshot to a follower that has the log, but lacks the broker state.
     private void snapshotState(Aligned request) throws IOException {
         if (!(progress instanceof Aligning(var message, long start, int _))) return;
-        try {
-            var state = CachedReads.attempt(() -> SnapshotSender.ofState(parts, start, message.common()));
-            snapshot(givenLink.orElseGet(context::nextLink), state);
-        } catch (ColdReadException cold) {
-            repeatAfter(cold, () -> aligned(request));
-        }
+        readFor(request, () -> SnapshotSender.ofState(parts, start, message.common()))
+                .ifPresent(state -> snapshot(givenLink.orElseGet(context::nextLink), state));
     }
 
     private void startStreaming(Aligned aligned) throws IOException {
@@ -319,7 +310,8 @@ public final class FollowerReplicator {
         if (aligned.cutBytes() > 0) reportTruncation(aligned);
         logger.info("broker={} member={} streaming from={} term={}", parts.shard(), to, from, term);
         long onDisk = Math.min(aligned.progress(), from.position());
-        var stream = new ReplicationProgress(to, term, aligned.link(), from, onDisk, parts, this::resume);
+        var loading = parts.local().job(scope, "replicating", resuming::run);
+        var stream = new ReplicationProgress(to, term, aligned.link(), from, onDisk, parts, loading);
         stream.trail(trails);
         progress = new Streaming(stream);
         logEndAtStreamStart = parts.local().log().end();

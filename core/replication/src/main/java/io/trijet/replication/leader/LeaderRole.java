@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.leader;
+import io.trijet.environment.Scope;
 
 import io.trijet.consensus.VotingConfiguration;
 import io.trijet.environment.NodeId;
@@ -34,13 +35,13 @@ public final class LeaderRole implements ReplicaRole {
     private final CommitRule rule;
     private final MemberParts parts;
     private final ReplicaContext context;
+    private final Scope scope;
     private final SequencedMap<NodeId, FollowerReplicator> replicators = new LinkedHashMap<>();
     private final TrailingFollowers trailing;
     private final long[] positions;
     private final ServedWaits awaited;
     private Acknowledgement acknowledgement;
     private boolean isReportingDue;
-    private boolean hasEnded;
 
     /// Creates the leader role for `term`, whose opening record ends at `openingEnd`.
     public LeaderRole(
@@ -55,6 +56,7 @@ public final class LeaderRole implements ReplicaRole {
         this.rule = rule;
         this.parts = parts;
         this.context = context;
+        scope = Scope.on(parts.scope());
         this.positions = new long[VotingConfiguration.MAX_NUMBERS];
         this.acknowledgement = needsReplica() ? Acknowledgement.STORED_ONLY : Acknowledgement.WHEN_SAFE;
         for (var member : others) replicators.put(member, to(member));
@@ -63,7 +65,7 @@ public final class LeaderRole implements ReplicaRole {
     }
 
     private FollowerReplicator to(NodeId member) {
-        return new FollowerReplicator(member, term, parts, context, OptionalLong.empty());
+        return new FollowerReplicator(member, term, parts, context, OptionalLong.empty(), scope);
     }
 
     public void begin() {
@@ -123,14 +125,14 @@ public final class LeaderRole implements ReplicaRole {
     private void reportSoon() {
         if (isReportingDue) return;
         isReportingDue = true;
-        parts.lane().defer(this::reportSafeEnd);
+        scope.defer(this::reportSafeEnd);
     }
 
     private void reportSafeEnd() {
         isReportingDue = false;
         // While records are in flight, the safe end is sent with the next append or after its next advance.
         boolean isQuiet = parts.local().safeEnd() == parts.local().log().end();
-        if (hasEnded || parts.local().isDead() || !isQuiet) return;
+        if (!isQuiet) return;
         for (var replicator : replicators.values()) replicator.reportSafeEndIfNew();
     }
 
@@ -204,7 +206,7 @@ public final class LeaderRole implements ReplicaRole {
     public void membersChanged(List<NodeId> others) {
         replicators.values().removeIf(replicator -> {
             boolean hasLeft = !others.contains(replicator.to());
-            if (hasLeft) replicator.stop();
+            if (hasLeft) replicator.close();
             return hasLeft;
         });
         for (var member : others)
@@ -218,8 +220,7 @@ public final class LeaderRole implements ReplicaRole {
 
     @Override
     public void end(String why) {
-        hasEnded = true;
-        for (var replicator : replicators.values()) replicator.stop();
+        scope.close();
         parts.meter().add(ReplicationMetric.STEPPED_DOWN, 1);
         awaited.releaseAll();
     }

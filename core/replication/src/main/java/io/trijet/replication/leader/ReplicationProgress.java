@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.leader;
+import io.trijet.environment.Job;
 
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
@@ -36,7 +37,7 @@ final class ReplicationProgress {
     private final MemberParts parts;
     private final ReplicationConfig.Shipping shipping;
     private final CatchUpThrottle throttle;
-    private final Runnable whenLoaded;
+    private final Job loading;
     private LogPoint next;
     private long sentEnd;
     private long lastShipmentEnd;
@@ -54,21 +55,22 @@ final class ReplicationProgress {
     private boolean trails;
     private boolean confirms;
     private boolean isStalled;
-    private boolean isLoading;
     /// True if sending must continue at `writtenThere`, once the record there has been read.
     private boolean isRewindDue;
     private long logEndAtTick;
     /// True if records that were written a heartbeat ago are still not committed.
     private boolean areCommitsWaiting;
 
+    /// Starts at `from`. `loading` is an idle job for this stream alone, whose step ships again.
     ReplicationProgress(
-            NodeId to, long term, long link, LogPoint from, long onDisk, MemberParts parts, Runnable whenLoaded) {
-        this.whenLoaded = whenLoaded;
+            NodeId to, long term, long link, LogPoint from, long onDisk, MemberParts parts, Job loading) {
         this.to = to;
         this.term = term;
         this.link = link;
         this.parts = parts;
         this.shipping = parts.config().shipping();
+        long aheadBytes = (long) parts.tuning().get(READ_AHEAD_PASSES) * shipping.passBytes();
+        this.loading = loading.prioritizedBy(this::loadPriority).readingAhead(() -> aheadBytes);
         this.next = from;
         this.sentEnd = from.position();
         this.writtenThere = from.position();
@@ -112,33 +114,23 @@ final class ReplicationProgress {
     /// Sends up to `passBytes` of new records, unless they are delayed for batching or throttled. Returns true if
     /// that limit left records unsent.
     boolean ship(long nowNanos) throws IOException {
-        if (isLoading) return false;
-        try {
-            seek();
-            return shipIfDue(nowNanos);
-        } catch (ColdReadException cold) {
-            load(cold);
-            return false;
-        }
+        if (loading.isWaiting()) return false;
+        seek();
+        return !loading.isWaiting() && shipIfDue(nowNanos);
     }
 
     /// Moves back to retransmit lost records, or skips the retransmission of records that have arrived meanwhile.
-    private void seek() throws IOException, ColdReadException {
+    private void seek() throws IOException {
         if (isRewindDue || next.position() < writtenThere)
             next = pointAt(writtenThere).orElse(next);
-        isRewindDue = false;
+        if (!loading.isWaiting()) isRewindDue = false;
     }
 
-    /// Loads the next records. A follower that is far behind yields to clients while commits do without it.
-    private void load(ColdReadException cold) {
+    /// Returns the priority of a load. A follower that is far behind yields to clients while commits do without it.
+    private ReadPriority loadPriority() {
         boolean isNeeded =
                 areCommitsWaiting || unsent() <= parts.config().limits().inSyncLagBytes();
-        var priority = isNeeded ? ReadPriority.CLIENT : ReadPriority.BACKGROUND;
-        isLoading = true;
-        cold.load(parts.lane(), priority, (long) parts.tuning().get(READ_AHEAD_PASSES) * shipping.passBytes(), () -> {
-            isLoading = false;
-            whenLoaded.run();
-        });
+        return isNeeded ? ReadPriority.CLIENT : ReadPriority.BACKGROUND;
     }
 
     private boolean shipIfDue(long nowNanos) throws IOException {
@@ -215,24 +207,28 @@ final class ReplicationProgress {
         var log = parts.local().log();
         int max = intactBytes();
         if (max == 0) return 0;
-        try (var view = CachedReads.attempt(() -> log.transientView(next.position(), max))) {
-            var bytes = view.bytes();
-            long end = next.position() + bytes.byteSize();
-            var after = pointAt(end);
-            if (after.isEmpty()) return 0;
-            send(bytes, nowNanos);
-            next = after.get();
-            sentEnd = Math.max(sentEnd, end);
-            assertInvariants();
-            parts.meter().add(ReplicationMetric.BYTES_SHIPPED, bytes.byteSize());
-            return (int) bytes.byteSize();
-        } catch (ColdReadException cold) {
-            load(cold);
-            return 0;
+        try {
+            var cached = loading.readOrLoad(() -> log.transientView(next.position(), max));
+            if (cached.isEmpty()) return 0;
+            try (var view = cached.get()) {
+                return shipRecords(view.bytes(), nowNanos);
+            }
         } catch (CorruptRecordException _) {
             // The log investigates the corruption itself.
             return 0;
         }
+    }
+
+    private int shipRecords(MemorySegment bytes, long nowNanos) throws IOException {
+        long end = next.position() + bytes.byteSize();
+        var after = pointAt(end);
+        if (after.isEmpty()) return 0;
+        send(bytes, nowNanos);
+        next = after.get();
+        sentEnd = Math.max(sentEnd, end);
+        assertInvariants();
+        parts.meter().add(ReplicationMetric.BYTES_SHIPPED, bytes.byteSize());
+        return (int) bytes.byteSize();
     }
 
     /// Returns the number of bytes that may be sent before the next known corrupt range, at most one chunk.
@@ -246,12 +242,12 @@ final class ReplicationProgress {
     }
 
     /// Returns the log point at `position`, which needs a lookup except at the log's end. Empty if the record there
-    /// is corrupt.
-    private Optional<LogPoint> pointAt(long position) throws IOException, ColdReadException {
+    /// is corrupt, or has to be loaded first.
+    private Optional<LogPoint> pointAt(long position) throws IOException {
         var log = parts.local().log();
         if (position == log.end()) return Optional.of(log.lastPoint());
         try {
-            return Optional.of(CachedReads.attempt(() -> log.pointAt(position)));
+            return loading.readOrLoad(() -> log.pointAt(position));
         } catch (CorruptRecordException e) {
             // The log investigates the corruption itself.
             return Optional.empty();

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.log;
+import io.trijet.environment.Scope;
 
 import io.trijet.environment.Clock;
 import io.trijet.environment.Lane;
@@ -22,13 +23,13 @@ import org.jspecify.annotations.Nullable;
 /// Only the leader batches, on behalf of all replicas: it ships a batch when its fsync starts, and followers fsync
 /// immediately. If each member batched on its own, a message would wait twice.
 ///
-/// Owned by the shard's lane.
+/// Owned by the shard's lane. No fsync starts after the member's scope has closed.
 final class GroupCommit {
     static final Tunable GATHER_FROM_BYTES = new Tunable("GroupCommit.GATHER_FROM_BYTES", 8 * 1024, 1);
     static final Tunable ENOUGH_BYTES = new Tunable("GroupCommit.ENOUGH_BYTES", 64 * 1024, 1);
 
     private final Log log;
-    private final Lane lane;
+    private final Scope scope;
     private final Clock clock;
     private final long gatherNanos;
     private final Runnable whenGathered;
@@ -40,7 +41,6 @@ final class GroupCommit {
     private long lastBatchBytes;
     private long beganNanos;
     private long dueNanos;
-    private boolean isStopped;
     /// The timer of the deferred fsync; null if none is deferred.
     private @Nullable Timer timer;
 
@@ -48,7 +48,7 @@ final class GroupCommit {
     /// elapsed.
     GroupCommit(
             Log log,
-            Lane lane,
+            Scope scope,
             Clock clock,
             long gatherNanos,
             Runnable whenGathered,
@@ -58,7 +58,7 @@ final class GroupCommit {
         gatherFromBytes = tuning.get(GATHER_FROM_BYTES);
         this.whenGathered = whenGathered;
         this.log = log;
-        this.lane = lane;
+        this.scope = scope;
         this.clock = clock;
         this.gatherNanos = gatherNanos;
         this.failed = failed;
@@ -76,7 +76,8 @@ final class GroupCommit {
 
     /// Called after a write to the log. Starts an fsync now, or defers it so that it covers further writes.
     void written(boolean leads) throws IOException {
-        if (isStopped) return;
+        // The write itself may have failed the member.
+        if (!scope.isOpen()) return;
         long now = clock.nanos();
         long due = burst.waitUntil(now);
         if (lastBatchBytes >= gatherFromBytes) due = Math.max(due, beganNanos + gatherNanos);
@@ -85,7 +86,7 @@ final class GroupCommit {
         } else if (timer == null || due != dueNanos) {
             if (timer != null) timer.cancel();
             dueNanos = due;
-            timer = lane.at(due, this::fsyncGathered);
+            timer = scope.at(due, this::fsyncGathered);
         }
     }
 
@@ -96,7 +97,6 @@ final class GroupCommit {
 
     private void fsyncGathered() {
         timer = null;
-        if (isStopped) return;
         try {
             fsync();
             whenGathered.run();
@@ -113,12 +113,5 @@ final class GroupCommit {
         requestedEnd = log.end();
         burst.fsyncBegins(requestedEnd, beganNanos);
         log.persist();
-    }
-
-    /// Cancels the deferred fsync, and starts no further ones.
-    void stop() {
-        isStopped = true;
-        if (timer != null) timer.cancel();
-        timer = null;
     }
 }

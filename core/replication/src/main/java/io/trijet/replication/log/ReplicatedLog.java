@@ -1,5 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.log;
+import io.trijet.environment.Tunable;
+import io.trijet.environment.ReadPriority;
+import io.trijet.environment.Job;
+import io.trijet.environment.Scope;
 
 import io.trijet.consensus.Generation;
 import io.trijet.consensus.TermHistory;
@@ -33,16 +37,21 @@ import org.slf4j.LoggerFactory;
 /// The replicated log of this member: written once per pass, fsynced soon after, with its safe end (commit index, high
 /// watermark).
 ///
-/// Owned by the shard's lane. All notifications to the listener pass through here. After a disk failure it does nothing
-/// more.
+/// Owned by the shard's lane. All notifications to the listener pass through here. The member runs in this log's
+/// `scope`, which closes at shutdown or with the first disk failure. A member that is draining or superseded still runs.
 public final class ReplicatedLog {
     private static final Logger logger = LoggerFactory.getLogger(ReplicatedLog.class);
+
+    /// The read-ahead, which lets a large checkpoint load in few rounds.
+    private static final Tunable READ_AHEAD_BYTES = new Tunable("ReplicatedLog.READ_AHEAD_BYTES", 4 << 20, 1 << 16);
 
     private final String shard;
     private final Log log;
     private final HardStateStore store;
     private final ReplicationConfig config;
     private final Lane lane;
+    private final Scope scope;
+    private final int readAheadBytes;
     private final Meter meter;
     private final FailureDetector detector;
     private final CheckpointSource checkpoints;
@@ -58,7 +67,6 @@ public final class ReplicatedLog {
     private boolean isPassDue;
     private boolean leads;
     private boolean isFrozen;
-    private boolean isDead;
     private boolean hasUnsynced;
     private boolean hasCaughtUp;
     private boolean awaitsReaders;
@@ -96,15 +104,15 @@ public final class ReplicatedLog {
         this.store = store;
         config = parts.config();
         lane = environment.lanes().apply(shard);
+        scope = Scope.on(lane);
+        readAheadBytes = environment.tuning().get(READ_AHEAD_BYTES);
         meter = environment.meter();
         detector = parts.detector();
         checkpoints = parts.checkpoints();
-        state = new ReplicatedState(this, parts, store, new ColdRetry(this, lane, environment.tuning()));
-        truncation = new TruncationPreparer(this, parts, lane);
+        state = new ReplicatedState(this, parts, store);
+        truncation = new TruncationPreparer(this, parts);
         commit = new GroupCommit(
-                log,
-                lane,
-                environment.clock(),
+                log, scope, environment.clock(),
                 config.pace().gather().toNanos(),
                 this::shipGathered,
                 this::fail,
@@ -161,8 +169,14 @@ public final class ReplicatedLog {
         return log;
     }
 
+    /// Returns the scope of this member. Work that ends earlier, such as that of a term, runs in a child of it.
+    public Scope scope() {
+        return scope;
+    }
+
+    /// Returns true once this member has been closed or has failed.
     public boolean isDead() {
-        return isDead;
+        return !scope.isOpen();
     }
 
     public long safeEnd() {
@@ -259,12 +273,11 @@ public final class ReplicatedLog {
         if (config.flush() == FlushMode.SYNC) commit.appended();
         if (isPassDue) return;
         isPassDue = true;
-        lane.defer(this::endPass);
+        scope.defer(this::endPass);
     }
 
     private void endPass() {
         isPassDue = false;
-        if (isDead) return;
         try {
             log.write();
             if (config.flush() == FlushMode.SYNC) {
@@ -372,7 +385,7 @@ public final class ReplicatedLog {
     /// Saves the safe end (high watermark) durably, unless the disk is full: deleting old segments must still be
     /// possible then.
     public void saveSafeEnd() throws IOException {
-        if (!isDead && store.safeEndFile().hasRoom()) saveMark();
+        if (!isDead() && store.safeEndFile().hasRoom()) saveMark();
     }
 
     void lowerMark(long position) throws IOException {
@@ -441,22 +454,39 @@ public final class ReplicatedLog {
     /// Runs `work` unless this member has stopped. A corrupt record below the persisted end is repaired, and the
     /// failed work is retried later; any other I/O error stops the member.
     public void attempt(Work work) {
-        if (isDead) return;
+        if (isDead()) return;
         try {
             work.run();
-        } catch (CorruptRecordException damage) {
-            logger.error("broker={} damaged=\"{}\"", shard, damage.getMessage());
-            log.suspect(damage.position());
         } catch (IOException e) {
-            fail(e);
+            recoverOrFail(e);
         }
+    }
+
+    /// Has a corrupt record repaired, and stops this member after any other error.
+    public void recoverOrFail(IOException why) {
+        if (!(why instanceof CorruptRecordException damage)) {
+            fail(why);
+            return;
+        }
+        logger.error("broker={} damaged=\"{}\"", shard, damage.getMessage());
+        log.suspect(damage.position());
+    }
+
+    /// Returns an idle job whose step is an `attempt` of `work`. To the protocol, a message that waits for such a
+    /// job's load is no different from a delayed one, and a message that a later one replaces is like a lost one.
+    public Job job(Scope within, String name, Work work) {
+        return Job.in(within, name, ReadPriority.CLIENT, () -> {
+                    work.run();
+                    return Job.Next.DONE;
+                })
+                .readingAhead(() -> readAheadBytes)
+                .whenUnreadable(this::recoverOrFail);
     }
 
     /// Stops all further notifications and writes.
     public void close() {
-        if (isDead) return;
-        isDead = true;
-        commit.stop();
+        if (isDead()) return;
+        scope.close();
         try {
             store.safeEndFile().close();
         } catch (IOException e) {
@@ -466,9 +496,8 @@ public final class ReplicatedLog {
 
     /// Reports a disk failure or a violated invariant to the listener once, and stops all further work.
     public void fail(IOException why) {
-        if (isDead) return;
-        isDead = true;
-        commit.stop();
+        if (isDead()) return;
+        scope.close();
         logger.error("broker={} failed=\"{}\"", shard, why.getMessage(), why);
         listener().failed(why);
     }
@@ -476,7 +505,7 @@ public final class ReplicatedLog {
     private final class Disk implements Log.Listener {
         @Override
         public void persisted(long persistedEnd) {
-            if (isDead) return;
+            if (isDead()) return;
             fsyncs.persisted(persistedEnd);
             try {
                 if (config.flush() == FlushMode.SYNC) pass().progressed();

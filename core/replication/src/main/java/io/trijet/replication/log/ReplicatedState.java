@@ -24,13 +24,13 @@ public final class ReplicatedState {
     private boolean isAvailable;
     private boolean isEmptied;
 
-    ReplicatedState(ReplicatedLog owner, ReplicationParts parts, HardStateStore store, ColdRetry retry) {
+    ReplicatedState(ReplicatedLog owner, ReplicationParts parts, HardStateStore store) {
         this.owner = owner;
         this.store = store;
         log = parts.log();
         checkpoints = parts.checkpoints();
         kept = parts.kept();
-        installing = new SnapshotInstall(parts, store, retry, new Installed());
+        installing = new SnapshotInstall(owner, parts, store, new Installed());
     }
 
     /// Resumes an interrupted snapshot install, and determines whether the state is available. `isAlone` is true if

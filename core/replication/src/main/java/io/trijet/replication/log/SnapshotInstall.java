@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.log;
+import io.trijet.environment.Job;
 
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
@@ -31,7 +32,8 @@ public final class SnapshotInstall {
     private final HardStateStore store;
     private final CheckpointSource checkpoints;
     private final KeptExchange kept;
-    private final ColdRetry retry;
+    private final Job applying;
+    private final Job deleting;
     private final Meter meter;
     private final Listener listener;
     // The point that the log must reach before the snapshot's state is applied; empty if no install is in progress.
@@ -60,11 +62,12 @@ public final class SnapshotInstall {
         void losesState() throws IOException;
     }
 
-    public SnapshotInstall(ReplicationParts parts, HardStateStore store, ColdRetry retry, Listener listener) {
+    SnapshotInstall(ReplicatedLog owner, ReplicationParts parts, HardStateStore store, Listener listener) {
         shard = parts.shard();
         log = parts.log();
         this.store = store;
-        this.retry = retry;
+        applying = owner.job(owner.scope(), "applying a snapshot", this::applyIfReady);
+        deleting = owner.job(owner.scope(), "deleting an obsolete snapshot", this::deleteIfObsolete);
         checkpoints = parts.checkpoints();
         kept = parts.kept();
         meter = parts.environment().meter();
@@ -153,10 +156,12 @@ public final class SnapshotInstall {
     /// retained beyond the log have been fetched. Discards the snapshot if the log does not match it.
     public void applyIfReady() throws IOException {
         try {
-            if (isReady()) apply(CachedReads.attempt(this::matchingSnapshot), listener::load);
-            else loading = Optional.empty();
-        } catch (ColdReadException cold) {
-            retry.after(cold, this::applyIfReady);
+            if (!isReady()) {
+                loading = Optional.empty();
+                return;
+            }
+            var matching = applying.readOrLoad(this::matchingSnapshot);
+            if (matching.isPresent()) apply(matching.get(), listener::load);
         } catch (CorruptRecordException _) {
             // The log has noted the damage. Its repair runs later in the same heartbeat, which must not be aborted.
             loading = Optional.empty();
@@ -231,11 +236,8 @@ public final class SnapshotInstall {
     public void deleteIfObsolete() throws IOException {
         var snapshot = store.snapshotStateAt();
         if (awaited.isPresent() || snapshot.isEmpty()) return;
-        try {
-            if (CachedReads.attempt(() -> hasCheckpoint(snapshot.get().position()))) store.clearSnapshot();
-        } catch (ColdReadException cold) {
-            retry.after(cold, this::deleteIfObsolete);
-        }
+        var isCovered = deleting.readOrLoad(() -> hasCheckpoint(snapshot.get().position()));
+        if (isCovered.orElse(false)) store.clearSnapshot();
     }
 
     private boolean hasCheckpoint(long position) throws IOException {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.log;
+import io.trijet.environment.Job;
 
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
@@ -25,18 +26,16 @@ public final class TruncationPreparer {
     private static final Logger logger = LoggerFactory.getLogger(TruncationPreparer.class);
     private static final Tunable SCAN_BYTES = new Tunable("TruncationPreparer.SCAN_BYTES", 1 << 20, 64);
 
-    private final ReplicatedLog owner;
     private final String shard;
     private final Log log;
     private final CheckpointSource checkpoints;
-    private final Lane lane;
-    private final ColdRetry retry;
+    private final Job preparing;
     private final int scanBytes;
 
     /// The tail that is being prepared, or is ready; null if there is none.
     private @Nullable Tail tail;
-    /// True while the next step is scheduled.
-    private boolean isBusy;
+    /// True while the log copies a chunk of the tail.
+    private boolean isCopying;
 
     private long countedUntil;
     private long messageCount;
@@ -44,13 +43,11 @@ public final class TruncationPreparer {
     /// The records from `position` to `last`, and the work that waits for their preparation.
     private record Tail(long position, LogPoint last, ReplicatedLog.Work whenReady) {}
 
-    TruncationPreparer(ReplicatedLog owner, ReplicationParts parts, Lane lane) {
-        this.owner = owner;
-        this.lane = lane;
+    TruncationPreparer(ReplicatedLog owner, ReplicationParts parts) {
         shard = parts.shard();
         log = parts.log();
         checkpoints = parts.checkpoints();
-        retry = new ColdRetry(owner, lane, parts.environment().tuning());
+        preparing = owner.job(owner.scope(), "preparing a truncation", this::resume);
         scanBytes = parts.environment().tuning().get(SCAN_BYTES);
     }
 
@@ -64,11 +61,11 @@ public final class TruncationPreparer {
             messageCount = 0;
         }
         tail = new Tail(position, log.lastPoint(), whenReady);
-        return !isBusy && step(position);
+        return !isBusy() && step(position);
     }
 
     public boolean isBusy() {
-        return isBusy;
+        return isCopying || preparing.isWaiting();
     }
 
     /// Abandons the preparation, and frees its disk space.
@@ -93,32 +90,36 @@ public final class TruncationPreparer {
 
     private boolean step(long position) throws IOException {
         if (!log.hasRoom(DiskPurpose.COPY, log.unsavedTailBytes(position))) return false;
-        isBusy = true;
-        try {
-            if (countedUntil < log.end()) countChunk();
-            if (countedUntil < log.end()) lane.yieldThen(this::resume);
-            else isBusy = !log.prepareTruncation(position, this::resume);
-        } catch (ColdReadException cold) {
-            retry.after(cold, this::resume);
+        if (countedUntil < log.end()) countChunk();
+        if (countedUntil < log.end()) {
+            preparing.wake();
+            return false;
         }
-        return !isBusy;
+        isCopying = !log.prepareTruncation(position, this::copied);
+        return !isCopying;
     }
 
-    private void resume() {
-        isBusy = false;
-        owner.attempt(() -> {
-            var current = tail;
-            if (current != null && isFor(current.position()) && step(current.position()))
-                current.whenReady().run();
-        });
+    private void copied() {
+        isCopying = false;
+        preparing.run();
     }
 
-    private void countChunk() throws ColdReadException {
-        try (var view = CachedReads.attempt(() -> log.view(countedUntil, scanBytes))) {
-            var records = RecordReader.verifying(view.bytes(), countedUntil);
-            while (records.next())
-                if (records.kind() == RecordKind.MESSAGES) messageCount += checkpoints.messagesIn(records.payload());
-            countedUntil = records.end();
+    private void resume() throws IOException {
+        var current = tail;
+        if (current != null && isFor(current.position()) && step(current.position()))
+            current.whenReady().run();
+    }
+
+    private void countChunk() {
+        try {
+            var cached = preparing.readOrLoad(() -> log.view(countedUntil, scanBytes));
+            if (cached.isEmpty()) return;
+            try (var view = cached.get()) {
+                var records = RecordReader.verifying(view.bytes(), countedUntil);
+                while (records.next())
+                    if (records.kind() == RecordKind.MESSAGES) messageCount += checkpoints.messagesIn(records.payload());
+                countedUntil = records.end();
+            }
         } catch (CorruptRecordException e) {
             logger.warn(
                     "broker={} the truncated tail is damaged, its message count is incomplete: {}",

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.member;
+import io.trijet.environment.Scope;
 
 import io.trijet.environment.Clock;
 import io.trijet.environment.Lane;
@@ -19,7 +20,12 @@ public record MemberParts(
         MemberChannel channel,
         ReplicationConfig config,
         CheckpointSource checkpoints,
-        Lane lane,
         Clock clock,
         Meter meter,
-        Tuning tuning) {}
+        Tuning tuning) {
+
+    /// Returns the scope of the member.
+    public Scope scope() {
+        return local.scope();
+    }
+}

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.mode;
+import io.trijet.environment.ReadPriority;
+import io.trijet.environment.Job;
 
 import io.trijet.replication.detector.FailureDetector;
 import io.trijet.replication.detector.HeartbeatSchedule;
@@ -12,41 +14,36 @@ import java.util.function.LongConsumer;
 final class LaneHeartbeat {
     private final MemberParts parts;
     private final FailureDetector detector;
-    private final BooleanSupplier isEnded;
     private final LongConsumer onBeat;
     private final String source;
+    private long dueNanos;
     private boolean wasLate;
     private boolean isLagging;
 
     /// Creates a heartbeat that calls `onBeat` with the current time, until the member has stopped.
-    LaneHeartbeat(MemberParts parts, FailureDetector detector, BooleanSupplier isEnded, LongConsumer onBeat) {
+    LaneHeartbeat(MemberParts parts, FailureDetector detector, LongConsumer onBeat) {
         this.parts = parts;
         this.detector = detector;
-        this.isEnded = isEnded;
         this.onBeat = onBeat;
         source = parts.shard() + " lane";
     }
 
     void start() {
-        beat(parts.clock().nanos());
+        dueNanos = parts.clock().nanos();
+        parts.scope().whenClosed(() -> detector.laneLags().report(source, 0));
+        Job.in(parts.scope(), "the heartbeat", ReadPriority.CLIENT, this::beat).run();
     }
 
     boolean isLagging() {
         return isLagging;
     }
 
-    private void beat(long dueNanos) {
+    private Job.Next beat() {
         long now = parts.clock().nanos();
-        if (!isEnded.getAsBoolean()) {
-            watchLane(now - dueNanos);
-            onBeat.accept(now);
-        }
-        if (isEnded.getAsBoolean()) {
-            detector.laneLags().report(source, 0);
-            return;
-        }
-        long next = HeartbeatSchedule.after(now, parts.config().pace().heartbeat());
-        parts.lane().at(next, () -> beat(next));
+        watchLane(now - dueNanos);
+        onBeat.accept(now);
+        dueNanos = HeartbeatSchedule.after(now, parts.config().pace().heartbeat());
+        return new Job.Next.At(dueNanos);
     }
 
     /// Reports the lane (single-threaded executor) as lagging after two consecutive late heartbeats. A single late

@@ -47,7 +47,6 @@ final class RaftDriver {
     private final Membership membership;
     private final ReplicatedLog local;
     private final HardStateStore store;
-    private final Lane lane;
     private final Clock clock;
     private final RaftReplication member;
     private final VoterAdmission admission;
@@ -59,7 +58,6 @@ final class RaftDriver {
     private long steppedNanos;
     private boolean isCarryingOut;
     private boolean isEligible;
-    private boolean isClosed;
     private Lane.@Nullable Timer timer;
     private long timerNanos;
 
@@ -76,7 +74,6 @@ final class RaftDriver {
         membership = member.membership;
         local = member.local;
         store = member.store;
-        lane = member.lane;
         clock = member.clock;
         steppedNanos = clock.nanos();
         core = new Consensus(
@@ -203,7 +200,7 @@ final class RaftDriver {
     }
 
     void step(Event event) throws IOException {
-        if (isClosed) return;
+        if (local.isDead()) return;
         // Keep time monotonic: a lane that was charged for disk time may read a slightly earlier time in its
         // next task.
         steppedNanos = Math.max(steppedNanos, clock.nanos());
@@ -301,28 +298,23 @@ final class RaftDriver {
     /// kept, and reschedules itself when it fires.
     private void scheduleTimer() {
         long deadline = core.deadlineNanos();
-        if (isClosed || deadline == Long.MAX_VALUE) return;
+        if (deadline == Long.MAX_VALUE) return;
         var set = timer;
         if (set != null) {
             if (timerNanos <= deadline) return;
             set.cancel();
         }
         timerNanos = deadline;
-        timer = lane.at(deadline, this::onTimer);
+        timer = local.scope().at(deadline, this::onTimer);
     }
 
     private void onTimer() {
         timer = null;
-        if (isClosed || local.isDead()) return;
         try {
             if (clock.nanos() >= core.deadlineNanos()) decide(new Event.DeadlinePassed());
             else scheduleTimer();
         } catch (IOException e) {
             local.fail(e);
         }
-    }
-
-    void close() {
-        isClosed = true;
     }
 }

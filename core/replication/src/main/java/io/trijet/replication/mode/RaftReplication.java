@@ -262,13 +262,13 @@ final class RaftReplication extends ReplicatedMember {
         }
         if (isHeartbeatDue) return;
         isHeartbeatDue = true;
-        lane.defer(this::heartbeat);
+        local.scope().defer(this::heartbeat);
     }
 
     /// Sends one round of heartbeats for all leadership confirmations requested in this event loop iteration.
     private void heartbeat() {
         isHeartbeatDue = false;
-        if (!isEnded() && role() instanceof LeaderRole leading) leading.heartbeat();
+        if (role() instanceof LeaderRole leading) leading.heartbeat();
     }
 
     @Override
@@ -282,12 +282,6 @@ final class RaftReplication extends ReplicatedMember {
         boolean votes = admission.isSelfTrusted() && configurations.isVoter(membership.self());
         if (votes || raft.isLeader()) return view(raft.roleName());
         return view(replicatesTo(membership.self()) ? "learner" : "none");
-    }
-
-    @Override
-    public void close() {
-        raft.close();
-        super.close();
     }
 
     // ---- Mode-specific behaviour

@@ -95,7 +95,6 @@ abstract class ReplicatedMember
     private final LaneHeartbeat heartbeat;
     private Optional<AppendDrain> drain = Optional.empty();
     private long links;
-    private boolean isClosed;
 
     ReplicatedMember(ReplicationMode mode, ReplicationParts given, HardStateStore store) throws IOException {
         var environment = given.environment();
@@ -117,7 +116,6 @@ abstract class ReplicatedMember
                 channel,
                 config,
                 given.checkpoints(),
-                lane,
                 clock,
                 meter,
                 given.environment().tuning());
@@ -127,7 +125,7 @@ abstract class ReplicatedMember
         kept = new KeptFetch(membership, parts, handshakes, this, given.kept(), this::leadership);
         keptDonor = new KeptDonor(parts, this, given.kept(), this::leadership);
         current = new CurrentRole(mode, membership, parts, this);
-        heartbeat = new LaneHeartbeat(parts, detector, this::isEnded, this::tick);
+        heartbeat = new LaneHeartbeat(parts, detector, this::tick);
     }
 
     // ---- Hooks for the modes
@@ -180,7 +178,7 @@ abstract class ReplicatedMember
             // Recovery may wait for the disk, like the opening of the replica that it completes.
             CachedReads.blockingStep(() -> local.start(listener, new RolePass()));
             channel.open(this);
-            detector.onChange(lane, (member, _) -> healthChanged(member));
+            detector.onChange(local.scope(), (member, _) -> healthChanged(member));
             CachedReads.blockingStep(this::onStart);
             heartbeat.start();
         } catch (IOException e) {
@@ -193,7 +191,7 @@ abstract class ReplicatedMember
     }
 
     boolean isEnded() {
-        return isClosed || local.isDead();
+        return local.isDead();
     }
 
     boolean isDraining() {
@@ -483,7 +481,6 @@ abstract class ReplicatedMember
 
     @Override
     public void close() {
-        isClosed = true;
         local.close();
         rollback.close();
         try {
@@ -497,12 +494,12 @@ abstract class ReplicatedMember
     private final class RolePass implements ReplicatedLog.Pass {
         @Override
         public void written() throws IOException {
-            if (!isClosed) role().written();
+            if (!isEnded()) role().written();
         }
 
         @Override
         public void progressed() throws IOException {
-            if (isClosed) return;
+            if (isEnded()) return;
             onProgress();
             role().progressed();
             drain.ifPresent(leaving -> leaving.check(clock.nanos()));

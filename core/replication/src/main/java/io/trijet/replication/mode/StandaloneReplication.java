@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.mode;
+import io.trijet.environment.ReadPriority;
+import io.trijet.environment.Job;
 
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.Clock;
@@ -48,7 +50,6 @@ final class StandaloneReplication implements Replication {
     private final ReplicatedLog local;
     private Leadership leadership = new Leadership.Following(0, Optional.empty());
     private Optional<AppendDrain> drain = Optional.empty();
-    private boolean isClosed;
 
     StandaloneReplication(ReplicationParts parts, HardStateStore store) {
         Environment environment = parts.environment();
@@ -84,23 +85,19 @@ final class StandaloneReplication implements Replication {
             local.leadership(leadership);
             local.acknowledgement(Acknowledgement.WHEN_SAFE);
             local.onAppended();
-            tick();
+            Job.in(local.scope(), "the heartbeat", ReadPriority.CLIENT, this::tick)
+                    .whenUnreadable(local::fail)
+                    .run();
         } catch (IOException e) {
             local.fail(e);
         }
     }
 
-    private void tick() {
-        if (isClosed || local.isDead()) return;
+    private Job.Next tick() throws IOException {
         long now = clock.nanos();
-        try {
-            local.tick(now);
-        } catch (IOException e) {
-            local.fail(e);
-            return;
-        }
+        local.tick(now);
         progressed();
-        lane.at(HeartbeatSchedule.after(now, config.pace().heartbeat()), this::tick);
+        return new Job.Next.At(HeartbeatSchedule.after(now, config.pace().heartbeat()));
     }
 
     private void progressed() {
@@ -227,7 +224,6 @@ final class StandaloneReplication implements Replication {
 
     @Override
     public void close() {
-        isClosed = true;
         local.close();
     }
 
@@ -237,7 +233,7 @@ final class StandaloneReplication implements Replication {
 
         @Override
         public void progressed() {
-            if (!isClosed) StandaloneReplication.this.progressed();
+            if (!local.isDead()) StandaloneReplication.this.progressed();
         }
     }
 }

@@ -304,7 +304,7 @@ public final class TermTakeover implements ReplicaRole {
         }
         logger.info("broker={} opening={} tail={} from={} here={}", parts.shard(), term, best, donor.get(), log.end());
         var request = new FetchTail(term, context.nextLink());
-        var receiver = new AppendReceiver(donor.get(), term, mode, parts, context);
+        var receiver = new AppendReceiver(donor.get(), term, mode, parts, context, parts.scope());
         enter(new Fetching(request, best, receiver, go, new Moved(parts.clock().nanos())));
         context.send(donor.get(), request);
     }
@@ -488,7 +488,7 @@ public final class TermTakeover implements ReplicaRole {
     }
 
     private void enter(Phase next) {
-        if (phase instanceof Fetching fetching) fetching.receiver().stop();
+        if (phase instanceof Fetching fetching) fetching.receiver().close();
         phase = next;
     }
 

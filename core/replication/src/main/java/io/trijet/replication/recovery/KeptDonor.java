@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.recovery;
+import io.trijet.environment.Job;
 
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
@@ -39,30 +40,24 @@ public final class KeptDonor {
     /// Serves another member's request for messages retained beyond the commit log. The response is empty while the
     /// local state is incomplete. `isSource` is true if the requester replicates from this member, so that the
     /// local log is the most recent.
-    public void serve(NodeId from, FetchKept ask, boolean isSource) throws IOException {
-        long term = parts.store().remembered().term();
-        try {
-            // A deposed leader would mistake records beyond its own log for a diverged history.
-            var answer = CachedReads.attempt(() -> answer(ask, isSource && ask.term() <= term));
-            if (answer instanceof KeptFetchResponse.Piece piece)
-                parts.meter()
-                        .add(ReplicationMetric.KEPT_BYTES_GIVEN, piece.bytes().byteSize());
-            context.send(from, new Kept(term, ask.link(), answer));
-        } catch (ColdReadException cold) {
-            var before = leadership.get();
-            cold.load(parts.lane(), ReadPriority.BACKGROUND, parts.tuning().get(READ_AHEAD_BYTES), () -> {
-                try {
-                    if (isRunning())
-                        serve(from, ask, isSource && leadership.get().equals(before));
-                } catch (IOException e) {
-                    context.fail(e);
-                }
-            });
-        }
+    public void serve(NodeId from, FetchKept ask, boolean isSource) {
+        var before = leadership.get();
+        Job.in(parts.scope(), "serving kept messages", ReadPriority.BACKGROUND, () -> {
+                    respond(from, ask, isSource && leadership.get().equals(before));
+                    return Job.Next.DONE;
+                })
+                .readingAhead(() -> parts.tuning().get(READ_AHEAD_BYTES))
+                .whenUnreadable(parts.local()::recoverOrFail)
+                .run();
     }
 
-    private boolean isRunning() {
-        return !parts.local().isDead() && parts.local().log().isOpen();
+    private void respond(NodeId from, FetchKept ask, boolean isSource) throws ColdReadException, IOException {
+        long term = parts.store().remembered().term();
+        // A deposed leader would mistake records beyond its own log for a diverged history.
+        var answer = CachedReads.attempt(() -> answer(ask, isSource && ask.term() <= term));
+        if (answer instanceof KeptFetchResponse.Piece piece)
+            parts.meter().add(ReplicationMetric.KEPT_BYTES_GIVEN, piece.bytes().byteSize());
+        context.send(from, new Kept(term, ask.link(), answer));
     }
 
     private KeptFetchResponse answer(FetchKept ask, boolean isCurrent) throws IOException {

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.recovery;
+import io.trijet.environment.Scope;
+import io.trijet.environment.Job;
 
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
@@ -57,6 +59,12 @@ public final class KeptFetch {
     private final RepairBackoff backoff;
     /// The fetch in progress; null if there is none.
     private @Nullable Fetch current;
+
+    /// The scope of the fetch in progress; closed if there is none.
+    private Scope fetchScope;
+
+    /// A child of `fetchScope` that lasts until the next request.
+    private Scope requestScope;
     /// Request ids start at a random number, because a response to an earlier process can still arrive. It would
     /// skip the files that only that process's disk had.
     private long lastRequestId;
@@ -130,6 +138,8 @@ public final class KeptFetch {
         this.context = context;
         this.kept = kept;
         this.leadership = leadership;
+        fetchScope = Scope.closedOn(parts.scope());
+        requestScope = fetchScope;
         lastRequestId = handshakes.firstNonce();
         backoff = new RepairBackoff(heartbeats(BACKOFF_HEARTBEATS));
     }
@@ -144,8 +154,10 @@ public final class KeptFetch {
             return;
         }
         end();
+        if (next == null) return;
         current = next;
-        if (next != null) sendRequest(next, nowNanos);
+        fetchScope = Scope.on(parts.scope());
+        sendRequest(next, nowNanos);
     }
 
     private boolean hasFailed(Fetch fetch, long nowNanos) {
@@ -188,8 +200,16 @@ public final class KeptFetch {
     private void end() {
         if (current == null) return;
         current = null;
+        fetchScope.close();
         kept.abortTransfer();
         kept.deleteCopies();
+    }
+
+    /// Ends the waits of the last request, and makes its response stale.
+    private void supersedeRequest(Fetch fetch) {
+        fetch.link = ++lastRequestId;
+        requestScope.close();
+        requestScope = Scope.on(fetchScope);
     }
 
     private long heartbeats(int count) {
@@ -202,7 +222,7 @@ public final class KeptFetch {
         kept.abortTransfer();
         if (fetch.hasNewCopies()) {
             fetch.isRewriting = true;
-            fetch.link = ++lastRequestId;
+            supersedeRequest(fetch);
             fetch.requestedNanos = nowNanos;
             fetch.timeoutNanos = heartbeats(REWRITE_HEARTBEATS);
             kept.copiesReceived(fetch.range);
@@ -229,7 +249,7 @@ public final class KeptFetch {
     private void sendRequest(Fetch fetch, long nowNanos) throws IOException {
         fetch.requestedNanos = nowNanos;
         fetch.timeoutNanos = heartbeats(TIMEOUT_HEARTBEATS);
-        fetch.link = ++lastRequestId;
+        supersedeRequest(fetch);
         if (!fetch.isRepair() && isLedByOlderVersion()) {
             // The leader's version has no per-topic retention, so there is nothing to fetch.
             kept.markComplete();
@@ -277,21 +297,12 @@ public final class KeptFetch {
     }
 
     private void send(Fetch fetch) {
-        long link = fetch.link;
-        try {
-            var point = CachedReads.attempt(() -> point(fetch));
-            fetch.requestedFrom = point.end();
-            var request = kept.nextRequest(requestedPoint(fetch, point), fetch.range.to());
-            context.send(fetch.source, new FetchKept(parts.store().remembered().term(), link, request));
-        } catch (ColdReadException cold) {
-            cold.load(parts.lane(), ReadPriority.BACKGROUND, () -> {
-                if (current == fetch && fetch.link == link && isRunning()) send(fetch);
-            });
-        }
-    }
-
-    private boolean isRunning() {
-        return !parts.local().isDead() && parts.local().log().isOpen();
+        Job.reading(requestScope, "requesting kept messages", ReadPriority.BACKGROUND, () -> point(fetch), point -> {
+                    fetch.requestedFrom = point.end();
+                    var request = kept.nextRequest(requestedPoint(fetch, point), fetch.range.to());
+                    context.send(fetch.source, new FetchKept(parts.store().remembered().term(), fetch.link, request));
+                })
+                .run();
     }
 
     private boolean isLedByOlderVersion() {
@@ -371,9 +382,10 @@ public final class KeptFetch {
 
     private void take(Fetch fetch, KeptFetchResponse.Piece piece) throws IOException {
         fetch.isBusy = true;
+        var scope = fetchScope;
         Consumer<KeptExchange.ReceiveResult> outcome = taken -> {
             fetch.isBusy = false;
-            if (current != fetch || parts.local().isDead()) return;
+            if (!scope.isOpen()) return;
             try {
                 taken(fetch, taken, piece.bytes().byteSize());
             } catch (IOException e) {
@@ -442,12 +454,8 @@ public final class KeptFetch {
         long perSecond = parts.config().shipping().copyBytesPerSecond();
         long nextNanos = perSecond == 0 ? nowNanos : nowNanos + bytes * 1_000_000 / perSecond * 1_000;
         fetch.requestedNanos = nextNanos;
-        long link = fetch.link;
-        parts.lane().at(nextNanos, () -> {
-            if (current != fetch
-                    || fetch.link != link
-                    || fetch.isBusy
-                    || parts.local().isDead()) return;
+        requestScope.at(nextNanos, () -> {
+            if (fetch.isBusy) return;
             try {
                 sendRequest(fetch, parts.clock().nanos());
             } catch (IOException e) {

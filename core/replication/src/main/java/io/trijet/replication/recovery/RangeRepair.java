@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.recovery;
+import io.trijet.environment.Job;
 
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
@@ -7,7 +8,6 @@ import io.trijet.environment.DiskPurpose;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.Membership;
 import io.trijet.replication.ReplicationMetric;
-import io.trijet.replication.log.ColdRetry;
 import io.trijet.replication.member.MemberParts;
 import io.trijet.replication.member.PeerHandshakes;
 import io.trijet.replication.member.ReplicaContext;
@@ -49,9 +49,10 @@ public final class RangeRepair {
     private final MemberParts parts;
     private final PeerHandshakes handshakes;
     private final ReplicaContext context;
-    private final ColdRetry retry;
+    private final Job serving;
     private final Spool spool;
     private @Nullable Fetching fetching;
+    private @Nullable WaitingRequest waiting;
     private int turn;
     private long backoffUntilNanos = Long.MIN_VALUE;
     /// The start of the range whose repair failed last, or -1.
@@ -59,6 +60,9 @@ public final class RangeRepair {
 
     private final Set<CorruptRange> reported = new HashSet<>();
     private final Set<CorruptRange> missing = new HashSet<>();
+
+    /// The latest request of another member that has had to wait for a load.
+    private record WaitingRequest(NodeId from, FetchRange request) {}
 
     /// Fetch of one corrupt range from one member.
     private static final class Fetching {
@@ -84,7 +88,7 @@ public final class RangeRepair {
         this.parts = parts;
         this.handshakes = handshakes;
         this.context = context;
-        retry = new ColdRetry(parts.local(), parts.lane(), parts.tuning());
+        serving = parts.local().job(parts.scope(), "serving a range of the log", this::serveWaiting);
         spool = parts.store().newSpool(parts.tuning());
     }
 
@@ -311,13 +315,18 @@ public final class RangeRepair {
     /// Serves another member's request for a range that is corrupt in its log.
     public void serve(NodeId from, FetchRange request) {
         long term = parts.store().remembered().term();
-        try (var view = CachedReads.attempt(() -> piece(request))) {
-            context.send(from, new Range(term, request.link(), request.offset(), view.bytes()));
-        } catch (ColdReadException cold) {
-            retry.after(cold, () -> {
-                if (!parts.local().isSuperseded()) serve(from, request);
-            });
+        var cached = serving.readOrLoad(() -> piece(request));
+        if (cached.isEmpty()) {
+            waiting = new WaitingRequest(from, request);
+            return;
         }
+        try (var view = cached.get()) {
+            context.send(from, new Range(term, request.link(), request.offset(), view.bytes()));
+        }
+    }
+
+    private void serveWaiting() {
+        if (waiting != null && !parts.local().isSuperseded()) serve(waiting.from(), waiting.request());
     }
 
     private Piece piece(FetchRange request) {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.recovery;
+import io.trijet.environment.Lane;
 
 import io.trijet.consensus.RollbackRule;
 import io.trijet.environment.NodeId;
@@ -39,6 +40,7 @@ public final class RollbackDetector {
     private final ReplicationMode mode;
     private final Membership membership;
     private final MemberParts parts;
+    private final Lane lane;
     private final RandomGenerator randomness;
     private final RollbackListener listener;
     private final RunHistory runs;
@@ -59,6 +61,7 @@ public final class RollbackDetector {
             throws IOException {
         this.mode = mode;
         this.parts = parts;
+        lane = given.environment().lanes().apply(parts.shard());
         this.listener = listener;
         membership = shard.membership();
         randomness = shard.environment().randomness();
@@ -100,7 +103,7 @@ public final class RollbackDetector {
         boolean isFirst = compared.add(from);
         if (isFirst) report(from);
         if (runs.acceptsLoss() && compared.containsAll(membership.others())) runs.endAcceptance();
-        known.save(parts.lane(), parts.local()::fail);
+        known.save(lane, parts.local()::fail);
     }
 
     /// Reports this directory's state to the other members, as often as the safe end (high watermark) is persisted.
@@ -109,7 +112,7 @@ public final class RollbackDetector {
         if (mode == ReplicationMode.SYNC
                 && leadership instanceof Leadership.Following(long _, var leader)
                 && leader.isPresent()) known.reached(leader.get(), parts.local().safeEnd());
-        known.save(parts.lane(), parts.local()::fail);
+        known.save(lane, parts.local()::fail);
         if (nowNanos - reportedNanos < parts.config().pace().safeMark().toNanos()) return;
         reportedNanos = nowNanos;
         for (var other : membership.others()) if (supportsReports(other)) report(other);

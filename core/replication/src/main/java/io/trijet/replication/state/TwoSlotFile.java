@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.state;
+import java.io.Closeable;
 
 import io.trijet.environment.Disk;
 import io.trijet.environment.Disk.DiskFile;
@@ -20,7 +21,7 @@ import java.util.zip.CRC32C;
 ///  0          8
 ///  ├ sequence ┼ value … ┼ crc ┤        the second slot at `distance`
 /// ```
-public final class TwoSlotFile {
+public final class TwoSlotFile implements Closeable {
     private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
     private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
     private static final int VALUE = 8;
@@ -117,6 +118,7 @@ public final class TwoSlotFile {
         return (int) crc.getValue();
     }
 
+    @Override
     public void close() throws IOException {
         file.close();
     }

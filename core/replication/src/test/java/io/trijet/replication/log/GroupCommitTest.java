@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.log;
+import io.trijet.environment.Scope;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,22 +31,24 @@ final class GroupCommitTest {
     private final SimulatedNode node = new SimulatedNode(world, new SimulatedNetwork(world), new NodeId("n0"));
     private final List<IOException> failures = new ArrayList<>();
     private final CommitLog log;
+    private Scope scope;
     private GroupCommit commit;
     private boolean leads = true;
     private int gathered;
 
     GroupCommitTest() throws IOException {
         var environment = node.start();
+        scope = Scope.on(node.lane("g"));
         var context = new StorageContext(node.disk().directory("g"), node.lane("g"), environment.clock(), node.meter());
         CommitLog.format(context, ReplicatedShard.IDENTITY, ReplicatedShard.STORAGE);
         log = CommitLog.open(context, ReplicatedShard.IDENTITY, ReplicatedShard.STORAGE, DamagePolicy.REFUSE);
         commit = new GroupCommit(
-                log, node.lane("g"), node.clock(), GATHER_NANOS, () -> gathered++, failures::add, Tuning.STANDARD);
+                log, scope, node.clock(), GATHER_NANOS, () -> gathered++, failures::add, Tuning.STANDARD);
     }
 
     private void gatherFor(Duration time) {
         commit = new GroupCommit(
-                log, node.lane("g"), node.clock(), time.toNanos(), () -> gathered++, failures::add, Tuning.STANDARD);
+                log, scope, node.clock(), time.toNanos(), () -> gathered++, failures::add, Tuning.STANDARD);
     }
 
     private void write(int bytes) {
@@ -171,7 +174,7 @@ final class GroupCommitTest {
         write(GroupCommit.GATHER_FROM_BYTES.standard());
         long fsynced = log.end();
         write(64);
-        node.lane("g").run(commit::stop);
+        node.lane("g").run(scope::close);
         write(64);
         settle();
         assertThat(log.persistedEnd()).isEqualTo(fsynced);
