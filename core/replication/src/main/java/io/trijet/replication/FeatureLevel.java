@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication;
+import io.trijet.environment.DiskPurpose;
 
 import io.trijet.environment.Disk;
 import java.io.IOException;
@@ -83,7 +84,6 @@ public final class FeatureLevel {
 
     private static final String FILE = "LEVEL";
 
-    private static final long ROOM_BYTES = 1 << 16;
 
     private final Disk root;
     private int stored;
@@ -121,7 +121,7 @@ public final class FeatureLevel {
     /// Records that the cluster has reached `level`. Durable on return, unless the disk is full: a later call
     /// then stores it. A lower level is ignored.
     public void raise(int level) throws IOException {
-        if (level > stored && root.usableBytes() >= ROOM_BYTES) {
+        if (level > stored && root.hasRoom(DiskPurpose.METADATA, 0)) {
             begin(root, level);
             stored = level;
         }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.controller.member;
+import io.trijet.shard.append.Write;
 
 import io.trijet.cluster.config.NodeList;
 import io.trijet.controller.log.ClusterLog;
@@ -96,7 +97,7 @@ public final class ClusterMembers implements Feature {
     }
 
     private static CallOutcome<Applied> outcomeOf(AppendOutcome appended) {
-        return appended == AppendOutcome.SAFE
+        return Write.CHANGE.succeeded(appended)
                 ? CallOutcome.applied()
                 : new CallOutcome.Unconfirmed<>("the other nodes did not confirm the change in time");
     }

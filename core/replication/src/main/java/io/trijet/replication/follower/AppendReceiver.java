@@ -396,7 +396,7 @@ public final class AppendReceiver {
         // A small snapshot that replaces the whole log frees space, so it may use the reserve that the log has left.
         boolean fitsReserve = spoolBytes == 0
                 && piece.at().position() > parts.local().log().end()
-                && parts.store().hasRoom(neededBytes);
+                && parts.local().log().hasRoom(DiskPurpose.SNAPSHOT, neededBytes);
         if (!fitsReserve && mustWaitForRoom(neededBytes)) return;
         if (piece.link() != link || awaitsSnapshot) {
             link = piece.link();

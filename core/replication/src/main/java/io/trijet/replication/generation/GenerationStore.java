@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.generation;
+import io.trijet.environment.DiskPurpose;
 
 import io.trijet.consensus.Generation;
 import io.trijet.environment.Clock;
@@ -35,7 +36,6 @@ public final class GenerationStore {
 
     private static final String FILE = "generation";
     private static final int VERSION = 1;
-    private static final long ROOM_BYTES = 1 << 16;
 
     private final Disk disk;
     private final Clock clock;
@@ -95,7 +95,7 @@ public final class GenerationStore {
 
     /// Returns false while the disk is too full to write the `generation` file.
     public boolean hasRoom() throws IOException {
-        return (file.value().isPresent() && disk.writesInPlace()) || disk.usableBytes() >= ROOM_BYTES;
+        return disk.hasRoom(file.value().isPresent() ? DiskPurpose.OVERWRITE : DiskPurpose.METADATA, 0);
     }
 
     /// Stores the generation (log history) that a new forced recovery has started. Durable on return.

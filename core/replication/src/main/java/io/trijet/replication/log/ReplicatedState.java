@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.log;
+import io.trijet.environment.DiskPurpose;
 
 import io.trijet.environment.CachedReads;
 import io.trijet.replication.CheckpointSource;
@@ -121,7 +122,7 @@ public final class ReplicatedState {
     /// leader. If the broker's state depended on that part, the state is discarded and a leader must send a
     /// snapshot.
     public boolean deleteBelow(LogPoint first) throws IOException {
-        if (first.position() > owner.safeEnd() || installing.isInProgress() || !store.hasRoom()) return false;
+        if (first.position() > owner.safeEnd() || installing.isInProgress() || !log.hasRoom(DiskPurpose.METADATA, 0)) return false;
         // Delete the stored snapshot first: resuming its install after a restart would reset the log.
         store.clearSnapshot();
         boolean wasWhole = !kept.isIncomplete();

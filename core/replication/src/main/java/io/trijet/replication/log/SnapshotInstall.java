@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.log;
+import io.trijet.environment.DiskPurpose;
 import io.trijet.environment.Job;
 
 import io.trijet.environment.CachedReads;
@@ -136,7 +137,7 @@ public final class SnapshotInstall {
             return;
         }
         boolean wasReset = log.startPosition() == at.position();
-        if (!wasReset && !store.hasRoom()) {
+        if (!wasReset && !log.hasRoom(DiskPurpose.METADATA, 0)) {
             // The old log is still valid, and a leader sends another snapshot once there is room for the reset.
             store.clearSnapshot();
             return;
@@ -179,7 +180,7 @@ public final class SnapshotInstall {
     /// that was free when the snapshot arrived.
     private boolean hasRoom() throws IOException {
         long neededBytes = 2 * stateBytes;
-        boolean isFull = neededBytes > 0 && !store.hasRoom(neededBytes);
+        boolean isFull = neededBytes > 0 && !log.hasRoom(DiskPurpose.SNAPSHOT, neededBytes);
         if (isFull) meter.add(ReplicationMetric.CUTS_PUT_OFF, 1);
         if (isFull && !isFullReported)
             logger.error(

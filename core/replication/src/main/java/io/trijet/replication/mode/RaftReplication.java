@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.mode;
+import io.trijet.environment.DiskPurpose;
 
 import io.trijet.consensus.Event;
 import io.trijet.consensus.MemberSet;
@@ -130,7 +131,7 @@ final class RaftReplication extends ReplicatedMember {
 
     /// Returns true if a vote and a term's first record fit on the disk. An empty log has no preallocated space.
     private boolean hasRoomForTerm() throws IOException {
-        return log.end() == 0 ? store.hasRoom() : store.canSave();
+        return log.hasRoom(log.end() == 0 ? DiskPurpose.METADATA : DiskPurpose.OVERWRITE, 0);
     }
 
     private void leaderTick(LeaderRole leading, long now) throws IOException {
@@ -157,7 +158,7 @@ final class RaftReplication extends ReplicatedMember {
 
     @Override
     public void deleteReplica() throws IOException {
-        if (log.end() == 0 || isDraining() || !store.hasRoom() || !local.keepUnshared()) return;
+        if (log.end() == 0 || isDraining() || !log.hasRoom(DiskPurpose.METADATA, 0) || !local.keepUnshared()) return;
         logger.info("broker={} deleting its replica of {} bytes node={}", shard, log.end(), membership.self());
         meter.add(ReplicationMetric.COPIES_GIVEN_UP, 1);
         rollback.resetDirectoryId();
@@ -184,7 +185,7 @@ final class RaftReplication extends ReplicatedMember {
     /// Returns true if the message must be ignored because the disk is too full to save its higher term. A term
     /// must be on disk before this member acts in it.
     private boolean cannotSaveTerm(MemberMessage message) throws IOException {
-        return message.term() > raft.term() && !store.canSave();
+        return message.term() > raft.term() && !log.hasRoom(DiskPurpose.OVERWRITE, 0);
     }
 
     private void dispatchToRole(NodeId from, MemberMessage message) throws IOException {

@@ -109,7 +109,7 @@ public final class RangeRepair {
         if (fetching != null && !corruptRanges.contains(fetching.corruptRange)) endFetch();
         var busy = fetching;
         if (corruptRanges.isEmpty()) failedPosition = -1;
-        if (corruptRanges.isEmpty() || !parts.store().hasRoom()) return;
+        if (corruptRanges.isEmpty() || !parts.local().log().hasRoom(DiskPurpose.METADATA, 0)) return;
         if (busy != null) retryIfDue(busy, nowNanos);
         else if (nowNanos >= backoffUntilNanos) nextRange(corruptRanges, nowNanos);
     }

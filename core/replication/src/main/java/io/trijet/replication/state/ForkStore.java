@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.state;
+import io.trijet.environment.DiskPurpose;
 
 import io.trijet.environment.Disk;
 import io.trijet.replication.Fork;
@@ -21,7 +22,6 @@ import java.util.stream.Stream;
 ///  fork-CAUSE file:  term 8, position 8
 /// ```
 public final class ForkStore {
-    private static final long ROOM_BYTES = 1 << 16;
 
     private final Disk disk;
     private final Map<Fork.Cause, Fork> forks = new EnumMap<>(Fork.Cause.class);
@@ -58,7 +58,7 @@ public final class ForkStore {
     /// then skipped, so that a leader promotion does not fail.
     public void add(Fork fork) throws IOException {
         forks.put(fork.cause(), fork);
-        if (disk.usableBytes() >= ROOM_BYTES) write(disk, fork);
+        if (disk.hasRoom(DiskPurpose.METADATA, 0)) write(disk, fork);
     }
 
     /// Records the start of a new log history in the directory of a member that is not running. Durable on return.

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.state;
+import io.trijet.environment.DiskPurpose;
 
 import io.trijet.consensus.HardState;
 import io.trijet.environment.Disk;
@@ -37,7 +38,6 @@ public final class HardStateStore {
     /// term, so it never accepts an older one.
     private static final String FIRST_TERM = "first-term";
 
-    private static final long ROOM_BYTES = 1 << 16;
 
     private final Disk disk;
     private final DuplicatedValue termFile;
@@ -129,22 +129,6 @@ public final class HardStateStore {
 
     public Remembered remembered() {
         return remembered;
-    }
-
-    /// Returns false while a term or vote cannot be saved, because the disk is full and does not overwrite in
-    /// place.
-    public boolean canSave() throws IOException {
-        return disk.writesInPlace() || hasRoom();
-    }
-
-    /// Returns false while the disk is too full for the small files that make a deletion or repair crash-safe.
-    public boolean hasRoom() throws IOException {
-        return hasRoom(0);
-    }
-
-    /// Returns true if those small files fit in addition to `bytes`.
-    public boolean hasRoom(long bytes) throws IOException {
-        return disk.usableBytes() >= ROOM_BYTES + bytes;
     }
 
     /// Saves the hard state. Durable on return.

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.state;
+import io.trijet.environment.DiskPurpose;
 
 import io.trijet.consensus.VotingConfiguration;
 import io.trijet.environment.Disk;
@@ -32,8 +33,6 @@ public final class KnownDirectories {
     private static final int MAX = 9;
     private static final int VALUE_BYTES = 1 + MAX * (1 + DirectoryState.MAX_BYTES);
     private static final int SLOT_DISTANCE = 2048;
-    /// The minimum free disk space for creating a file.
-    private static final long ROOM_BYTES = 1 << 16;
 
     private final Disk disk;
     private final Membership membership;
@@ -94,7 +93,7 @@ public final class KnownDirectories {
                 before != null && before.directoryId().equals(reported.directoryId()) && reported.run() < before.run();
         if (number < 0 || isLate || reported.equals(before)) return;
         var part = parts.get(number / MAX);
-        if (part == null && disk.usableBytes() < ROOM_BYTES) return;
+        if (part == null && !disk.hasRoom(DiskPurpose.METADATA, 0)) return;
         known.put(member, reported);
         (part == null ? open(number / MAX) : part).isChanged = true;
     }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.state;
+import io.trijet.environment.DiskPurpose;
 import java.io.Closeable;
 
 import io.trijet.environment.Disk;
@@ -26,7 +27,6 @@ public final class TwoSlotFile implements Closeable {
     private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
     private static final int VALUE = 8;
 
-    private static final long ROOM_BYTES = 1 << 16;
 
     private final Disk disk;
     private final DiskFile file;
@@ -87,7 +87,7 @@ public final class TwoSlotFile implements Closeable {
     }
 
     boolean hasRoom() throws IOException {
-        return disk.writesInPlace() || disk.usableBytes() >= ROOM_BYTES;
+        return disk.hasRoom(DiskPurpose.OVERWRITE, 0);
     }
 
     /// Writes the value without waiting for the fsync. Call only while `isFree` returns true.
