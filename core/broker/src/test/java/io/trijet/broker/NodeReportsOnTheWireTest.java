@@ -25,7 +25,8 @@ final class NodeReportsOnTheWireTest {
     private void restartAndRecord(ConsumerWorld world) {
         world.node(0).kill();
         world.network.whenSent((from, to, channel, head) -> {
-            if (from.equals(world.node(0).machine.id()) && to.equals(world.node(1).machine.id()))
+            if (from.equals(world.node(0).machine.id())
+                    && to.equals(world.node(1).machine.id()))
                 sent.computeIfAbsent(channel, _ -> new ArrayList<>())
                         .add(HexFormat.of().formatHex(head.toArray(ValueLayout.JAVA_BYTE)));
         });

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication;
-import io.trijet.environment.DiskPurpose;
 
 import io.trijet.environment.Disk;
+import io.trijet.environment.DiskPurpose;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
@@ -83,7 +83,6 @@ public final class FeatureLevel {
     public static final int NEWEST = LOCK_AGES;
 
     private static final String FILE = "LEVEL";
-
 
     private final Disk root;
     private int stored;

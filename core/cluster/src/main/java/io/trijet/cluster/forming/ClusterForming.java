@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.cluster.forming;
-import io.trijet.environment.ReadPriority;
-import io.trijet.environment.Job;
-import io.trijet.environment.Scope;
 
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.cluster.config.ClusterNodes;
@@ -13,10 +10,13 @@ import io.trijet.environment.CachedReads;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Disk;
 import io.trijet.environment.Environment;
+import io.trijet.environment.Job;
 import io.trijet.environment.Lane;
 import io.trijet.environment.Meter;
 import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
+import io.trijet.environment.ReadPriority;
+import io.trijet.environment.Scope;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.storage.DataDirectory;
 import java.io.IOException;
@@ -130,7 +130,9 @@ public final class ClusterForming {
     /// on the lane.
     public void start() {
         if (isDecided) report();
-        else Job.in(Scope.on(lane), "forming the cluster", ReadPriority.BACKGROUND, this::pollPeers).run();
+        else
+            Job.in(Scope.on(lane), "forming the cluster", ReadPriority.BACKGROUND, this::pollPeers)
+                    .run();
         network.onReceive(CHANNEL, lane, new Incoming());
     }
 

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.controller.member;
-import io.trijet.environment.ReadPriority;
-import io.trijet.environment.Job;
-import io.trijet.environment.Scope;
 
 import io.trijet.environment.Address;
 import io.trijet.environment.Environment;
+import io.trijet.environment.Job;
 import io.trijet.environment.Lane;
 import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
+import io.trijet.environment.ReadPriority;
+import io.trijet.environment.Scope;
 import io.trijet.protocol.HeapBytes;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
@@ -54,7 +54,8 @@ public final class ClusterJoining {
     /// Starts sending periodic disk reports and join requests. Must be called on the lane.
     public void start() {
         environment.network().onReceive(Network.JOINING, lane, this::received);
-        Job.in(scope, "joining the cluster", ReadPriority.BACKGROUND, this::sendRequests).run();
+        Job.in(scope, "joining the cluster", ReadPriority.BACKGROUND, this::sendRequests)
+                .run();
     }
 
     /// Stops sending reports and requests. Must be called on the lane.

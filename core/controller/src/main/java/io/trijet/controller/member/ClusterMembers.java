@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.controller.member;
-import io.trijet.shard.append.Write;
 
 import io.trijet.cluster.config.NodeList;
 import io.trijet.controller.log.ClusterLog;
@@ -12,6 +11,7 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendOutcome;
+import io.trijet.shard.append.Write;
 import io.trijet.shard.feature.Feature;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.clock;
-import io.trijet.environment.ReadPriority;
-import io.trijet.environment.Job;
-import io.trijet.environment.Scope;
 
 import io.trijet.environment.Clock;
 import io.trijet.environment.Environment;
+import io.trijet.environment.Job;
 import io.trijet.environment.Lane;
+import io.trijet.environment.ReadPriority;
+import io.trijet.environment.Scope;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.detector.FailureDetector;
 import io.trijet.replication.detector.HeartbeatSchedule;

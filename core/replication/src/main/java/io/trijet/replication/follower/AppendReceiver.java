@@ -1,16 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.follower;
-import java.util.Optional;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-import io.trijet.environment.Job;
-import io.trijet.environment.Scope;
 
 import io.trijet.consensus.SnapshotRule;
 import io.trijet.environment.CachedReads;
-import io.trijet.environment.ColdReadException;
 import io.trijet.environment.DiskPurpose;
+import io.trijet.environment.Job;
 import io.trijet.environment.NodeId;
+import io.trijet.environment.Scope;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.member.MemberParts;
@@ -33,6 +29,9 @@ import io.trijet.storage.Spool;
 import io.trijet.storage.TermStart;
 import io.trijet.storage.record.CorruptRecordException;
 import java.io.IOException;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -71,7 +70,8 @@ public final class AppendReceiver {
     private long cutMessages;
 
     /// Creates a receiver that closes with `parent` at the latest.
-    public AppendReceiver(NodeId from, long term, ReplicationMode mode, MemberParts parts, ReplicaContext context, Scope parent) {
+    public AppendReceiver(
+            NodeId from, long term, ReplicationMode mode, MemberParts parts, ReplicaContext context, Scope parent) {
         this.from = from;
         this.term = term;
         this.mode = mode;

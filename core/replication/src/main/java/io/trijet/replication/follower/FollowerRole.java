@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.follower;
-import io.trijet.environment.Scope;
 
 import io.trijet.environment.NodeId;
+import io.trijet.environment.Scope;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.ReplicationMode;
@@ -151,7 +151,8 @@ public final class FollowerRole implements ReplicaRole {
         if (isLate) return;
         donatedLink = donate.link();
         if (donation != null) donation.close();
-        donation = new FollowerReplicator(opener.orElseThrow(), term, parts, context, OptionalLong.of(donate.link()), scope);
+        donation = new FollowerReplicator(
+                opener.orElseThrow(), term, parts, context, OptionalLong.of(donate.link()), scope);
         donation.startHandshake();
     }
 

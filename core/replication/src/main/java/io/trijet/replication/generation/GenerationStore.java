@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.generation;
-import io.trijet.environment.DiskPurpose;
 
 import io.trijet.consensus.Generation;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Disk;
+import io.trijet.environment.DiskPurpose;
 import io.trijet.replication.wire.BigEndianReader;
 import io.trijet.replication.wire.BigEndianWriter;
 import io.trijet.replication.wire.GenerationState;

@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.leader;
-import org.jspecify.annotations.Nullable;
-import io.trijet.environment.Job;
-import io.trijet.environment.Scope;
 
 import io.trijet.consensus.SnapshotRule;
 import io.trijet.environment.CachedReads;
-import io.trijet.environment.ColdReadException;
+import io.trijet.environment.Job;
 import io.trijet.environment.NodeId;
+import io.trijet.environment.Scope;
 import io.trijet.replication.ReplicationMetric;
-import io.trijet.replication.log.ReplicatedLog;
 import io.trijet.replication.member.MemberParts;
 import io.trijet.replication.member.ReplicaContext;
 import io.trijet.replication.snapshot.SnapshotSender;
@@ -25,6 +22,7 @@ import io.trijet.replication.wire.MemberMessage.SnapshotReceived;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -95,9 +93,10 @@ public final class FollowerReplicator {
     }
 
     /// Creates a replicator. `givenLink` is the session id to use if the receiver has requested one; otherwise each
-    /// session gets a new id. It closes with `parent`, the scope of its term, at the latest: the log may then receive
-    /// records of a later term, which must not be sent in this one.
-    public FollowerReplicator(NodeId to, long term, MemberParts parts, ReplicaContext context, OptionalLong givenLink, Scope parent) {
+    /// session gets a new id. It closes with `parent`, the scope of its term, at the latest: the log may then
+    /// receive records of a later term, which must not be sent in this one.
+    public FollowerReplicator(
+            NodeId to, long term, MemberParts parts, ReplicaContext context, OptionalLong givenLink, Scope parent) {
         this.to = to;
         this.term = term;
         this.parts = parts;
@@ -105,7 +104,8 @@ public final class FollowerReplicator {
         this.givenLink = givenLink;
         scope = Scope.on(parent);
         repeating = parts.local().job(scope, "starting to replicate", this::repeat);
-        resuming = parts.local().job(scope, "replicating", () -> ship(parts.clock().nanos()));
+        resuming =
+                parts.local().job(scope, "replicating", () -> ship(parts.clock().nanos()));
     }
 
     public NodeId to() {
@@ -168,7 +168,8 @@ public final class FollowerReplicator {
 
     /// Sends newly written records to the follower.
     void ship(long nowNanos) throws IOException {
-        assert scope.isOpen() || parts.local().isDead() : "replicates to " + to + " after its role in term " + term + " has ended";
+        assert scope.isOpen() || parts.local().isDead()
+                : "replicates to " + to + " after its role in term " + term + " has ended";
         if (!(progress instanceof Streaming(var stream))) return;
         if (stream.isBehindLogStart()) {
             startHandshake();

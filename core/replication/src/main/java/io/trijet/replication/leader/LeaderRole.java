@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.leader;
-import io.trijet.environment.Scope;
 
 import io.trijet.consensus.VotingConfiguration;
 import io.trijet.environment.NodeId;
+import io.trijet.environment.Scope;
 import io.trijet.replication.Acknowledgement;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.ReplicationMetric;

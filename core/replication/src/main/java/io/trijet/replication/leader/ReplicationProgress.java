@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.leader;
-import io.trijet.environment.Job;
 
-import io.trijet.environment.CachedReads;
-import io.trijet.environment.ColdReadException;
+import io.trijet.environment.Job;
 import io.trijet.environment.NodeId;
 import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
@@ -62,8 +60,7 @@ final class ReplicationProgress {
     private boolean areCommitsWaiting;
 
     /// Starts at `from`. `loading` is an idle job for this stream alone, whose step ships again.
-    ReplicationProgress(
-            NodeId to, long term, long link, LogPoint from, long onDisk, MemberParts parts, Job loading) {
+    ReplicationProgress(NodeId to, long term, long link, LogPoint from, long onDisk, MemberParts parts, Job loading) {
         this.to = to;
         this.term = term;
         this.link = link;

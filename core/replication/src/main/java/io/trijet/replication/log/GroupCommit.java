@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.log;
-import io.trijet.environment.Scope;
 
 import io.trijet.environment.Clock;
-import io.trijet.environment.Lane;
 import io.trijet.environment.Lane.Timer;
+import io.trijet.environment.Scope;
 import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
 import io.trijet.storage.Log;

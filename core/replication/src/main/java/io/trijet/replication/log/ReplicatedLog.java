@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.log;
-import io.trijet.environment.Tunable;
-import io.trijet.environment.ReadPriority;
-import io.trijet.environment.Job;
-import io.trijet.environment.Scope;
 
 import io.trijet.consensus.Generation;
 import io.trijet.consensus.TermHistory;
 import io.trijet.environment.DiskPurpose;
 import io.trijet.environment.Environment;
+import io.trijet.environment.Job;
 import io.trijet.environment.Lane;
 import io.trijet.environment.Meter;
 import io.trijet.environment.NodeId;
+import io.trijet.environment.ReadPriority;
+import io.trijet.environment.Scope;
+import io.trijet.environment.Tunable;
 import io.trijet.replication.Acknowledgement;
 import io.trijet.replication.CheckpointSource;
 import io.trijet.replication.FlushMode;
@@ -38,7 +38,8 @@ import org.slf4j.LoggerFactory;
 /// watermark).
 ///
 /// Owned by the shard's lane. All notifications to the listener pass through here. The member runs in this log's
-/// `scope`, which closes at shutdown or with the first disk failure. A member that is draining or superseded still runs.
+/// `scope`, which closes at shutdown or with the first disk failure. It stays open while the member is draining or
+/// superseded.
 public final class ReplicatedLog {
     private static final Logger logger = LoggerFactory.getLogger(ReplicatedLog.class);
 
@@ -112,7 +113,9 @@ public final class ReplicatedLog {
         state = new ReplicatedState(this, parts, store);
         truncation = new TruncationPreparer(this, parts);
         commit = new GroupCommit(
-                log, scope, environment.clock(),
+                log,
+                scope,
+                environment.clock(),
                 config.pace().gather().toNanos(),
                 this::shipGathered,
                 this::fail,

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.log;
-import io.trijet.environment.DiskPurpose;
 
 import io.trijet.environment.CachedReads;
+import io.trijet.environment.DiskPurpose;
 import io.trijet.replication.CheckpointSource;
 import io.trijet.replication.state.HardStateStore;
 import io.trijet.storage.Log;
@@ -122,7 +122,8 @@ public final class ReplicatedState {
     /// leader. If the broker's state depended on that part, the state is discarded and a leader must send a
     /// snapshot.
     public boolean deleteBelow(LogPoint first) throws IOException {
-        if (first.position() > owner.safeEnd() || installing.isInProgress() || !log.hasRoom(DiskPurpose.METADATA, 0)) return false;
+        if (first.position() > owner.safeEnd() || installing.isInProgress() || !log.hasRoom(DiskPurpose.METADATA, 0))
+            return false;
         // Delete the stored snapshot first: resuming its install after a restart would reset the log.
         store.clearSnapshot();
         boolean wasWhole = !kept.isIncomplete();

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.log;
+
 import io.trijet.environment.DiskPurpose;
 import io.trijet.environment.Job;
-
-import io.trijet.environment.CachedReads;
-import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Meter;
 import io.trijet.replication.CheckpointSource;
 import io.trijet.replication.ReplicationMetric;

@@ -1,11 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.log;
-import io.trijet.environment.Job;
 
-import io.trijet.environment.CachedReads;
-import io.trijet.environment.ColdReadException;
 import io.trijet.environment.DiskPurpose;
-import io.trijet.environment.Lane;
+import io.trijet.environment.Job;
 import io.trijet.environment.Tunable;
 import io.trijet.replication.CheckpointSource;
 import io.trijet.storage.Log;
@@ -117,7 +114,8 @@ public final class TruncationPreparer {
             try (var view = cached.get()) {
                 var records = RecordReader.verifying(view.bytes(), countedUntil);
                 while (records.next())
-                    if (records.kind() == RecordKind.MESSAGES) messageCount += checkpoints.messagesIn(records.payload());
+                    if (records.kind() == RecordKind.MESSAGES)
+                        messageCount += checkpoints.messagesIn(records.payload());
                 countedUntil = records.end();
             }
         } catch (CorruptRecordException e) {

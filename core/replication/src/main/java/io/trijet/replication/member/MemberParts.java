@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.member;
-import io.trijet.environment.Scope;
 
 import io.trijet.environment.Clock;
-import io.trijet.environment.Lane;
 import io.trijet.environment.Meter;
+import io.trijet.environment.Scope;
 import io.trijet.environment.Tuning;
 import io.trijet.replication.CheckpointSource;
 import io.trijet.replication.ReplicationConfig;

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.mode;
-import io.trijet.environment.ReadPriority;
-import io.trijet.environment.Job;
 
+import io.trijet.environment.Job;
+import io.trijet.environment.ReadPriority;
 import io.trijet.replication.detector.FailureDetector;
 import io.trijet.replication.detector.HeartbeatSchedule;
 import io.trijet.replication.member.MemberParts;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 
 /// A member's heartbeat on its shard's lane, which also detects whether the lane lags.

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.mode;
-import io.trijet.environment.DiskPurpose;
 
 import io.trijet.consensus.Event;
 import io.trijet.consensus.MemberSet;
 import io.trijet.consensus.VotingConfiguration;
+import io.trijet.environment.DiskPurpose;
 import io.trijet.environment.NodeId;
 import io.trijet.environment.UntrustedStateError;
 import io.trijet.replication.FeatureLevel;

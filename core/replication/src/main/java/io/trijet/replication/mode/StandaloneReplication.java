@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.mode;
-import io.trijet.environment.ReadPriority;
-import io.trijet.environment.Job;
 
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Environment;
+import io.trijet.environment.Job;
 import io.trijet.environment.Lane;
 import io.trijet.environment.NodeId;
+import io.trijet.environment.ReadPriority;
 import io.trijet.replication.Acknowledgement;
 import io.trijet.replication.Fork;
 import io.trijet.replication.Leadership;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.recovery;
-import io.trijet.environment.Job;
 
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
+import io.trijet.environment.Job;
 import io.trijet.environment.NodeId;
 import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;

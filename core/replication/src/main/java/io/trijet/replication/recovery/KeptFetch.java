@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.recovery;
-import io.trijet.environment.Scope;
-import io.trijet.environment.Job;
 
-import io.trijet.environment.CachedReads;
-import io.trijet.environment.ColdReadException;
+import io.trijet.environment.Job;
 import io.trijet.environment.NodeId;
 import io.trijet.environment.ReadPriority;
+import io.trijet.environment.Scope;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.Membership;
 import io.trijet.replication.ReplicationMetric;
@@ -300,7 +298,9 @@ public final class KeptFetch {
         Job.reading(requestScope, "requesting kept messages", ReadPriority.BACKGROUND, () -> point(fetch), point -> {
                     fetch.requestedFrom = point.end();
                     var request = kept.nextRequest(requestedPoint(fetch, point), fetch.range.to());
-                    context.send(fetch.source, new FetchKept(parts.store().remembered().term(), fetch.link, request));
+                    context.send(
+                            fetch.source,
+                            new FetchKept(parts.store().remembered().term(), fetch.link, request));
                 })
                 .run();
     }

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.recovery;
-import io.trijet.environment.Job;
 
-import io.trijet.environment.CachedReads;
-import io.trijet.environment.ColdReadException;
 import io.trijet.environment.DiskPurpose;
+import io.trijet.environment.Job;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.Membership;
 import io.trijet.replication.ReplicationMetric;

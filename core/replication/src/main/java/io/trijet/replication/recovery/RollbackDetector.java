@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.recovery;
-import io.trijet.environment.Lane;
 
 import io.trijet.consensus.RollbackRule;
+import io.trijet.environment.Lane;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.FlushMode;
 import io.trijet.replication.Leadership;
@@ -61,7 +61,7 @@ public final class RollbackDetector {
             throws IOException {
         this.mode = mode;
         this.parts = parts;
-        lane = given.environment().lanes().apply(parts.shard());
+        lane = shard.environment().lanes().apply(parts.shard());
         this.listener = listener;
         membership = shard.membership();
         randomness = shard.environment().randomness();

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.state;
-import io.trijet.environment.DiskPurpose;
 
 import io.trijet.environment.Disk;
+import io.trijet.environment.DiskPurpose;
 import io.trijet.replication.Fork;
 import io.trijet.storage.DuplicatedValue;
 import io.trijet.storage.TermStart;

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.state;
-import io.trijet.environment.DiskPurpose;
 
 import io.trijet.consensus.HardState;
 import io.trijet.environment.Disk;
@@ -37,7 +36,6 @@ public final class HardStateStore {
     /// The name of the file that holds the last term of a log restored from a backup. The member starts in that
     /// term, so it never accepts an older one.
     private static final String FIRST_TERM = "first-term";
-
 
     private final Disk disk;
     private final DuplicatedValue termFile;

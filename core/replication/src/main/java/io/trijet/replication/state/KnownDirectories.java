@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.state;
-import io.trijet.environment.DiskPurpose;
 
 import io.trijet.consensus.VotingConfiguration;
 import io.trijet.environment.Disk;
+import io.trijet.environment.DiskPurpose;
 import io.trijet.environment.Lane;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.Membership;

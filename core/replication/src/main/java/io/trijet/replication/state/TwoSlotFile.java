@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.state;
-import io.trijet.environment.DiskPurpose;
-import java.io.Closeable;
 
 import io.trijet.environment.Disk;
 import io.trijet.environment.Disk.DiskFile;
+import io.trijet.environment.DiskPurpose;
 import io.trijet.environment.Lane;
+import java.io.Closeable;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
@@ -26,7 +26,6 @@ public final class TwoSlotFile implements Closeable {
     private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
     private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
     private static final int VALUE = 8;
-
 
     private final Disk disk;
     private final DiskFile file;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.log;
-import io.trijet.environment.Scope;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.environment.NodeId;
+import io.trijet.environment.Scope;
 import io.trijet.environment.Tuning;
 import io.trijet.replication.ReplicatedShard;
 import io.trijet.storage.CommitLog;
