@@ -27,6 +27,7 @@ import io.trijet.cluster.leader.ShardLeaders;
 import io.trijet.cluster.retention.ClusterRetention;
 import io.trijet.controller.member.DiskReports;
 import io.trijet.controller.member.KnownNodes;
+import io.trijet.controller.member.NodeListRejection;
 import io.trijet.controller.member.NodeListRule;
 import io.trijet.controller.upgrade.UpgradeOutcome;
 import io.trijet.dispatch.access.AccessControl;
@@ -273,7 +274,8 @@ public final class BrokerNode implements AutoCloseable {
     public void proposeNodes(NodeList next, Consumer<CallOutcome<Applied>> whenKnown) {
         var needed = stillNeeded(next);
         if (needed.isPresent()) {
-            whenKnown.accept(new CallOutcome.Rejected<>(CallOutcome.Reason.OTHER, needed.get()));
+            whenKnown.accept(new CallOutcome.Rejected<>(
+                    CallOutcome.Reason.OTHER, needed.get().message()));
             return;
         }
         // A node that requests its own removal is disconnected before the response arrives.
@@ -290,12 +292,12 @@ public final class BrokerNode implements AutoCloseable {
 
     /// Reports why `changeNodes` would reject the list, on the first shard's lane; empty if it would not. Changes
     /// nothing.
-    public void validateNodes(NodeList next, QueryCaller<Optional<String>> rejection) {
+    public void validateNodes(NodeList next, QueryCaller<Optional<NodeListRejection>> rejection) {
         var needed = stillNeeded(next);
         replicas.first().validateNodes(next, rejection.through(why -> needed.or(() -> why)));
     }
 
-    private Optional<String> stillNeeded(NodeList next) {
+    private Optional<NodeListRejection> stillNeeded(NodeList next) {
         var shards = view().shards().stream().map(NodeView.ShardView::replication);
         return NodeListRule.stillNeeded(nodeList(), next, shards.toList());
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.cluster.config.Limit;
 import io.trijet.cluster.config.NodeList;
 import io.trijet.cluster.config.NodeList.Role;
+import io.trijet.controller.member.NodeListRejection;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.ReplicationMode;
@@ -81,7 +82,7 @@ final class DisksTest {
 
     private Optional<String> dryRun(NodeList list) {
         var rejections = new ArrayList<Optional<String>>();
-        cluster.node(0).broker().validateNodes(list, rejections::add);
+        cluster.node(0).broker().validateNodes(list, why -> rejections.add(why.map(NodeListRejection::message)));
         cluster.until(() -> !rejections.isEmpty());
         return rejections.getFirst();
     }

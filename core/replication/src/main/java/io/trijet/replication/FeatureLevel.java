@@ -127,17 +127,14 @@ public final class FeatureLevel {
         if (level > current) current = level;
     }
 
-    /// Returns an error message if the cluster is below the level `TIMERS`; otherwise empty. The message names the
-    /// unavailable feature, `what`.
-    public Optional<String> rejection(String what) {
+    /// Returns the rejection of the feature `what` if the cluster is below the level `TIMERS`.
+    public Optional<LevelTooLow> rejection(String what) {
         return rejection(TIMERS, what);
     }
 
-    /// Returns an error message if the cluster is below the required level, `needed`; otherwise empty. The message
-    /// names the unavailable feature, `what`.
-    public Optional<String> rejection(int needed, String what) {
-        if (current >= needed) return Optional.empty();
-        return Optional.of(what + " need feature level " + needed + ", but this cluster is at level " + current
-                + ": run 'trijet upgrade --finish' once every node runs the new version");
+    /// Returns the rejection of the feature `what` if the cluster is below the level `needed`.
+    public Optional<LevelTooLow> rejection(int needed, String what) {
+        int now = current;
+        return now >= needed ? Optional.empty() : Optional.of(new LevelTooLow(what, needed, now));
     }
 }

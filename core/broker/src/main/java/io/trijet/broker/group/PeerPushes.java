@@ -13,6 +13,7 @@ import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.name.Language;
 import io.trijet.replication.FeatureLevel;
+import io.trijet.replication.LevelTooLow;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.request.InternalConnection;
 import io.trijet.shard.request.RequestFrames;
@@ -41,6 +42,7 @@ public record PeerPushes(ShardContext context, Forwarder forwarder, FeatureLevel
         } else {
             int needed = isToolsRequest ? FeatureLevel.SESSIONS : FeatureLevel.ACCOUNTS;
             level.rejection(needed, "requests to a client on another node")
+                    .map(LevelTooLow::message)
                     .ifPresentOrElse(
                             why -> then.accept(Response.reject(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, why)),
                             () -> forward(push, node, then));

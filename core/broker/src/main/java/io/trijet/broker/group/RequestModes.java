@@ -8,6 +8,7 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.Assignment.RequestMode;
 import io.trijet.protocol.body.RequestModeSetting;
 import io.trijet.replication.FeatureLevel;
+import io.trijet.replication.LevelTooLow;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateMachine;
@@ -41,7 +42,7 @@ public final class RequestModes {
     /// written by an earlier version can be removed.
     void set(RequestModeSetting setting, Exchange exchange) {
         var key = key(setting.group(), setting.topic());
-        var tooEarly = level.rejection(FeatureLevel.POP, "POP consumers");
+        var tooEarly = level.rejection(FeatureLevel.POP, "POP consumers").map(LevelTooLow::message);
         var fault = NameRules.validateGroup(setting.group(), limits);
         if (setting.mode() == RequestMode.PULL)
             changes.propose(new StateChange.KeyValueDeleted(NAMESPACE, key), exchange, Response.ok());

@@ -8,6 +8,7 @@ import io.trijet.broker.log.QueuePage;
 import io.trijet.broker.log.QueuePlace;
 import io.trijet.broker.log.UnservedMessages;
 import io.trijet.cluster.config.NodeList;
+import io.trijet.controller.member.NodeListRejection;
 import io.trijet.controller.upgrade.UpgradeOutcome;
 import io.trijet.dispatch.forward.ShardEndpoint;
 import io.trijet.environment.CachedReads;
@@ -186,7 +187,7 @@ public final class ReplicaHandle implements ShardEndpoint {
         post(() -> ControllerAssembly.clusterMembers(services).propose(next, whenKnown));
     }
 
-    public void validateNodes(NodeList next, QueryCaller<Optional<String>> rejection) {
+    public void validateNodes(NodeList next, QueryCaller<Optional<NodeListRejection>> rejection) {
         query(
                 "check of a node list",
                 rejection::failed,

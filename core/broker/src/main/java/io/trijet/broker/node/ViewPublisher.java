@@ -83,7 +83,7 @@ final class ViewPublisher {
                 .site()
                 .rejection(services.context()::hasReplicaOn)
                 .filter(_ -> !services.leadership().waivesZones())
-                .ifPresent(why -> found.addFirst(new Rejection(Rejection.Kind.SENDS, why)));
+                .ifPresent(why -> found.addFirst(new Rejection(Rejection.Kind.SENDS, why.message())));
         return found;
     }
 }

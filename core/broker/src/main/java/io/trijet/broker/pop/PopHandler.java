@@ -13,6 +13,7 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.Subscription;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.Leadership;
+import io.trijet.replication.LevelTooLow;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.Write;
 import io.trijet.shard.feature.Feature;
@@ -113,7 +114,8 @@ public final class PopHandler implements Feature {
     }
 
     private void pop(Request.Pop request, Exchange exchange, boolean onlyReports) {
-        var tooEarly = parts.level().rejection(FeatureLevel.POP, "POP consumers");
+        var tooEarly =
+                parts.level().rejection(FeatureLevel.POP, "POP consumers").map(LevelTooLow::message);
         if (exchange.rejectIfPresent(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly)) return;
         if (request.isOffer() && handovers.rejectsOffer(exchange)) return;
         var topic = parts.topics().find(request.topic());

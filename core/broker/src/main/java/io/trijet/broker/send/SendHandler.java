@@ -22,6 +22,8 @@ import io.trijet.protocol.message.UniqueIds;
 import io.trijet.protocol.message.WireHost;
 import io.trijet.protocol.name.Names;
 import io.trijet.replication.FeatureLevel;
+import io.trijet.replication.LevelTooLow;
+import io.trijet.replication.site.NoSecondZone;
 import io.trijet.replication.site.NodeSite;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
@@ -160,7 +162,10 @@ public final class SendHandler implements Feature {
         var full = parts.disk.rejection(0);
         return full != null || !parts.site.needsTwoZones() || parts.leadership.waivesZones()
                 ? (full == null ? null : full.remark())
-                : parts.site.rejection(context::hasReplicaOn).orElse(null);
+                : parts.site
+                        .rejection(context::hasReplicaOn)
+                        .map(NoSecondZone::message)
+                        .orElse(null);
     }
 
     /// Handles a message that a consumer could not process, as a send to its group's retry topic.
@@ -223,7 +228,9 @@ public final class SendHandler implements Feature {
                 timers.limits(),
                 timers.index().pendingCount(),
                 settings.limits().count(Limit.MAX_DELAYED_MESSAGES),
-                level.rejection("delayed and transactional messages").orElse(null),
+                level.rejection("delayed and transactional messages")
+                        .map(LevelTooLow::message)
+                        .orElse(null),
                 timers.clock().wallMillis());
     }
 

@@ -7,6 +7,7 @@ import io.trijet.protocol.RemovalRequest;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.replication.FeatureLevel;
+import io.trijet.replication.LevelTooLow;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.account.ConsumedTopics;
 import io.trijet.shard.account.DropRecorder;
@@ -58,7 +59,9 @@ public final class TopicRemoval implements Feature {
     private boolean isRejected(RemovalRequest request, Exchange exchange) {
         var group = request.group();
         var topic = request.topic();
-        var tooEarly = parts.level.rejection(FeatureLevel.OWED_TOPICS, "removals of a topic from a group");
+        var tooEarly = parts.level
+                .rejection(FeatureLevel.OWED_TOPICS, "removals of a topic from a group")
+                .map(LevelTooLow::message);
         if (exchange.rejectIfPresent(ResponseCode.INVALID_PARAMETER, tooEarly)) return true;
         if (ConsumedTopics.isOwn(group, topic))
             exchange.reject(

@@ -12,6 +12,7 @@ import io.trijet.protocol.TransactionRequest.ListTransactions;
 import io.trijet.protocol.message.StoredMessage;
 import io.trijet.protocol.text.PlainLine;
 import io.trijet.replication.FeatureLevel;
+import io.trijet.replication.LevelTooLow;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendOutcome;
 import io.trijet.shard.feature.Feature;
@@ -50,7 +51,9 @@ record TransactionAdministration(
     }
 
     private void whenCertain(Exchange exchange, RequestSteps.Step step) {
-        var tooEarly = parts.level().rejection(FeatureLevel.ACCOUNTS, "commands for transactions");
+        var tooEarly = parts.level()
+                .rejection(FeatureLevel.ACCOUNTS, "commands for transactions")
+                .map(LevelTooLow::message);
         if (exchange.rejectIfPresent(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly)) return;
 
         Runnable notLeader = () -> exchange.answer(parts.leadership().notLeader());

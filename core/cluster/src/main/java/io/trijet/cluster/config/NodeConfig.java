@@ -5,6 +5,7 @@ import io.trijet.consensus.VotingConfiguration;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.Limits;
+import io.trijet.protocol.text.InvalidValue;
 import io.trijet.replication.FlushMode;
 import io.trijet.replication.ReplicationConfig;
 import io.trijet.replication.ReplicationMode;
@@ -347,21 +348,22 @@ public record NodeConfig(
         var seen = new HashSet<String>();
         for (var shard : shards) {
             shardNameError(shard).ifPresent(fault -> {
-                throw new IllegalArgumentException(fault);
+                throw new IllegalArgumentException(fault.message());
             });
             if (!seen.add(shard)) throw new IllegalArgumentException("broker name " + shard + " is given twice");
         }
     }
 
-    /// Validates a shard name. Returns an error message, or empty if the name is valid.
-    public static Optional<String> shardNameError(String shard) {
+    /// Validates a shard name. Returns empty if it is valid.
+    public static Optional<InvalidValue> shardNameError(String shard) {
         if (shard.isBlank() || shard.length() > MAX_SHARD_CHARS)
-            return Optional.of("a broker name must have 1 to " + MAX_SHARD_CHARS + " characters, was '" + shard + "'");
+            return Optional.of(new InvalidValue(
+                    "a broker name must have 1 to " + MAX_SHARD_CHARS + " characters, was '" + shard + "'"));
         if (!shard.chars().allMatch(c -> c > ' ' && c < 127 && c != ',' && c != '='))
-            return Optional.of(
-                    "a broker name must be printable ASCII other than space, comma and =, was '" + shard + "'");
+            return Optional.of(new InvalidValue(
+                    "a broker name must be printable ASCII other than space, comma and =, was '" + shard + "'"));
         return RESERVED.contains(shard)
-                ? Optional.of("a broker name cannot be " + shard + ": choose another name")
+                ? Optional.of(new InvalidValue("a broker name cannot be " + shard + ": choose another name"))
                 : Optional.empty();
     }
 

@@ -4,6 +4,7 @@ package io.trijet.cluster.config;
 import io.trijet.consensus.MemberSet;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
+import io.trijet.protocol.text.InvalidValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -67,12 +68,12 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
             return new Listed(node, address, role, otherRack);
         }
 
-        /// Validates a rack name. Returns an error message, or empty if the name is valid.
-        public static Optional<String> rackNameError(String rack) {
+        /// Validates a rack name. Returns empty if it is valid.
+        public static Optional<InvalidValue> rackNameError(String rack) {
             return rack.matches("[A-Za-z0-9._-]{0," + MAX_RACK_CHARS + "}")
                     ? Optional.empty()
-                    : Optional.of("a rack name can have at most " + MAX_RACK_CHARS
-                            + " letters, digits, dots, _ and -, was '" + rack + "'");
+                    : Optional.of(new InvalidValue("a rack name can have at most " + MAX_RACK_CHARS
+                            + " letters, digits, dots, _ and -, was '" + rack + "'"));
         }
 
         private static Listed parse(String text) {

@@ -15,6 +15,7 @@ import io.trijet.protocol.access.UserRules;
 import io.trijet.protocol.body.SecretUses;
 import io.trijet.protocol.text.InvalidValue;
 import io.trijet.replication.FeatureLevel;
+import io.trijet.replication.LevelTooLow;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.feature.Feature;
@@ -84,7 +85,9 @@ public final class SecretRotations implements Feature {
     }
 
     private void rotate(UserRequest.RotateSecret request, Exchange exchange) {
-        var tooEarly = parts.level.rejection(FeatureLevel.TWO_SECRETS, "two secrets for a user");
+        var tooEarly = parts.level
+                .rejection(FeatureLevel.TWO_SECRETS, "two secrets for a user")
+                .map(LevelTooLow::message);
         if (exchange.rejectIfPresent(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly)) return;
         var invalid = fault(request);
         if (invalid.isPresent()) {

@@ -14,6 +14,7 @@ import io.trijet.protocol.edit.Edit;
 import io.trijet.protocol.edit.EditRejection;
 import io.trijet.protocol.name.Names;
 import io.trijet.replication.FeatureLevel;
+import io.trijet.replication.LevelTooLow;
 import io.trijet.shard.state.PerBroker;
 import io.trijet.shard.state.StateChange;
 import java.util.ArrayList;
@@ -122,7 +123,9 @@ record GroupEdits(EditContext context, PlanDraft draft) implements ConfigMerge.R
             return Optional.of(Rejections.invalid("retryMaxTimes must be -1 or more, was " + group.maxRetries()));
         }
         return group.retryPolicy()
-                .flatMap(_ -> context.level().rejection(FeatureLevel.SESSIONS, "groups with their own retry policy"))
+                .flatMap(_ -> context.level()
+                        .rejection(FeatureLevel.SESSIONS, "groups with their own retry policy")
+                        .map(LevelTooLow::message))
                 .map(Rejections::invalid);
     }
 }

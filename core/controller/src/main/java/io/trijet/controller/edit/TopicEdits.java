@@ -12,6 +12,7 @@ import io.trijet.protocol.edit.Edit;
 import io.trijet.protocol.edit.EditRejection;
 import io.trijet.protocol.name.Names;
 import io.trijet.replication.FeatureLevel;
+import io.trijet.replication.LevelTooLow;
 import io.trijet.shard.state.PerBroker;
 import io.trijet.shard.state.StateChange;
 import io.trijet.shard.topic.BrokerTopics;
@@ -114,6 +115,7 @@ final class TopicEdits implements ConfigMerge.Rules<TopicConfig> {
                 .or(() -> topic.hasPriorities()
                         ? context.level()
                                 .rejection(FeatureLevel.SESSIONS, "topics with priorities")
+                                .map(LevelTooLow::message)
                                 .map(Rejections::invalid)
                         : Optional.empty());
     }
@@ -125,6 +127,7 @@ final class TopicEdits implements ConfigMerge.Rules<TopicConfig> {
         return isOwn
                 ? context.level()
                         .rejection(FeatureLevel.RETENTION, "topics with their own retention period")
+                        .map(LevelTooLow::message)
                         .map(Rejections::invalid)
                 : Optional.empty();
     }

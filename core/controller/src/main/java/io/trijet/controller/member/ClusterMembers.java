@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.controller.member;
 
+import static io.trijet.controller.member.NodeListRejection.Kind.NO_ROOM;
+import static io.trijet.controller.member.NodeListRejection.Kind.TOO_EARLY;
+import static io.trijet.controller.member.NodeListRejection.Kind.UNSUPPORTED;
+
 import io.trijet.cluster.config.NodeList;
 import io.trijet.controller.log.ClusterLog;
 import io.trijet.protocol.AdminRequest;
@@ -75,7 +79,7 @@ public final class ClusterMembers implements Feature {
         }
         // The leader may not have received a new node's disk report.
         var lack = disks.usage().objection(context.config().nodes().list(), next);
-        if (lack.isPresent()) whenKnown.accept(rejected(lack.get()));
+        if (lack.isPresent()) whenKnown.accept(rejected(lack.get().message()));
         else forward(next, whenKnown);
     }
 
@@ -112,7 +116,7 @@ public final class ClusterMembers implements Feature {
         }
         var why = context.config().electsLeaders() ? notLeading().or(() -> objection(next)) : objection(next);
         if (why.isPresent()) {
-            whenKnown.accept(rejected(why.get()));
+            whenKnown.accept(rejected(why.get().message()));
             return;
         }
         boolean isProposed = parts.machine()
@@ -135,21 +139,22 @@ public final class ClusterMembers implements Feature {
         return founders;
     }
 
-    private Optional<String> notLeading() {
+    private Optional<NodeListRejection> notLeading() {
         return parts.leadership().isHere()
                 ? Optional.empty()
-                : Optional.of(parts.leadership().rejection());
+                : Optional.of(TOO_EARLY.because(parts.leadership().rejection()));
     }
 
     /// Validates a new node list against this node's view, without applying it. Returns the reason for rejecting
     /// it, or empty.
-    public Optional<String> objection(NodeList next) {
+    public Optional<NodeListRejection> objection(NodeList next) {
         var config = context.config();
         if (!config.electsLeaders())
-            return Optional.of(
-                    "the nodes are fixed in mode " + config.mode() + ": they can be changed only in mode raft");
+            return Optional.of(UNSUPPORTED.because(
+                    "the nodes are fixed in mode " + config.mode() + ": they can be changed only in mode raft"));
         var tooEarly = parts.level().rejection(FeatureLevel.VOTERS, "membership changes");
-        if (tooEarly.isPresent()) return tooEarly;
+        if (tooEarly.isPresent())
+            return Optional.of(UNSUPPORTED.because(tooEarly.get().message()));
         var before = parts.machine().state().nodes(config.clusterId());
         return NodeListRule.objection(before, config.memberIds(), next)
                 .or(() -> NodeListRule.newShards(before, next, config.shards()))
@@ -157,6 +162,6 @@ public final class ClusterMembers implements Feature {
                 .or(() -> NodeListRule.stillVoting(
                         next, context.name(), parts.replication().view().voters()))
                 .or(() -> disks.usage().objection(before, next))
-                .or(() -> memory.placementError(before, next));
+                .or(() -> memory.placementError(before, next).map(NO_ROOM::because));
     }
 }

@@ -48,9 +48,9 @@ public final class DiskReports {
         return new DiskUsage(latest.allFresh(), config.settings().retention().earlyPercent());
     }
 
-    /// Returns a human-readable explanation if the node's disk is too small for the replicas it has yet to receive.
+    /// Returns a rejection if the node's disk is too small for the replicas it has yet to receive.
     /// This can happen to a node that was added before it started, when its disk could not be checked.
-    public Optional<String> lackOfRoom(NodeId node) {
+    public Optional<NodeListRejection> lackOfRoom(NodeId node) {
         return usage().lackOfRoom(config.nodes().list(), node);
     }
 }

@@ -54,7 +54,7 @@ record DiskUsage(SortedMap<NodeId, DiskReport> reports, int maxPercent) {
     }
 
     /// Returns an error if a node lacks space for a replica that `next` assigns to it; otherwise empty.
-    Optional<String> objection(NodeList before, NodeList next) {
+    Optional<NodeListRejection> objection(NodeList before, NodeList next) {
         return next.present().stream()
                 .map(NodeList.Listed::node)
                 .filter(node -> !before.isPresent(node)
@@ -65,16 +65,16 @@ record DiskUsage(SortedMap<NodeId, DiskReport> reports, int maxPercent) {
 
     /// Returns an error if the node lacks space for the replicas it has yet to copy. Outgoing replicas do not count
     /// as free space, because they are deleted only after other nodes have copied them.
-    Optional<String> lackOfRoom(NodeList list, NodeId node) {
+    Optional<NodeListRejection> lackOfRoom(NodeList list, NodeId node) {
         var report = reports.get(node);
         if (report == null) return Optional.empty();
         long coming = comingBytes(list, node, report);
         long room = Math.max(0, report.totalBytes() / 100 * maxPercent - report.usedBytes());
         if (coming <= room || coming < NEGLIGIBLE * report.totalBytes()) return Optional.empty();
-        return Optional.of(
+        return Optional.of(NodeListRejection.Kind.NO_ROOM.because(
                 node + " must copy " + text(coming) + " but has space for only " + text(room) + " before its disk is "
                         + maxPercent + " % full: give it a larger disk, add nodes first,"
-                        + " or lower retention, which deletes older messages");
+                        + " or lower retention, which deletes older messages"));
     }
 
     private static String text(long bytes) {

@@ -38,7 +38,7 @@ final class JoinRule {
             var rejection = NodeListRule.objection(
                     before, before.nodes().stream().map(Listed::node).toList(), next);
             if (rejection.isEmpty()) return new Decision(Optional.of(next), rejections);
-            rejections.put(coming.pollLastEntry().getKey(), rejection.get());
+            rejections.put(coming.pollLastEntry().getKey(), rejection.get().message());
         }
         return new Decision(Optional.empty(), rejections);
     }

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.controller.member;
 
+import static io.trijet.controller.member.NodeListRejection.Kind.INVALID;
+import static io.trijet.controller.member.NodeListRejection.Kind.OUTDATED;
+import static io.trijet.controller.member.NodeListRejection.Kind.TOO_EARLY;
+
 import io.trijet.cluster.config.AddedShard;
 import io.trijet.cluster.config.NodeConfig;
 import io.trijet.cluster.config.NodeList;
@@ -26,16 +30,17 @@ public final class NodeListRule {
     /// Validates a change from one node list to the next. Returns an error with a remedy, or empty if the change is
     /// valid. If the membership has never changed, the current nodes are taken from `configured`, in order of their
     /// numbers.
-    static Optional<String> objection(NodeList before, List<NodeId> configured, NodeList next) {
+    static Optional<NodeListRejection> objection(NodeList before, List<NodeId> configured, NodeList next) {
         if (next.number() != before.number() + 1)
-            return Optional.of("the node list was changed concurrently: check it, and try again");
+            return Optional.of(OUTDATED.because("the node list was changed concurrently: check it, and try again"));
         var numbered = before.isAsFormed()
                 ? configured
                 : before.nodes().stream().map(Listed::node).toList();
         var names = next.nodes().stream().map(Listed::node).toList();
         if (names.size() < numbered.size() || !names.subList(0, numbered.size()).equals(numbered))
-            return Optional.of("nodes keep their numbers, and new ones come last: the current nodes are " + numbered
-                    + ", not " + names);
+            return Optional.of(
+                    INVALID.because("nodes keep their numbers, and new ones come last: the current nodes are "
+                            + numbered + ", not " + names));
         for (int i = 0; i < before.nodes().size(); i++) {
             var rejection = objection(before.nodes().get(i), next.nodes().get(i));
             if (rejection.isPresent()) return rejection;
@@ -48,20 +53,21 @@ public final class NodeListRule {
 
     /// Rejects the removal of a node that is bootstrapping a shard. It must stay until the shard has a leader,
     /// which can admit other voters.
-    private static Optional<String> founders(NodeList next) {
+    private static Optional<NodeListRejection> founders(NodeList next) {
         for (var shard : next.added()) {
             if (shard.stage() != AddedShard.Stage.COMING) continue;
             for (int number : shard.initialVoters().keySet())
                 if (next.nodes().get(number).role() == Role.LEFT)
-                    return Optional.of(next.nodes().get(number).node() + " is bootstrapping broker name " + shard.name()
-                            + ": retry shortly");
+                    return Optional.of(
+                            TOO_EARLY.because(next.nodes().get(number).node() + " is bootstrapping broker name "
+                                    + shard.name() + ": retry shortly"));
         }
         return Optional.empty();
     }
 
     /// Rejects a change that removes an added shard, moves it to an earlier stage or alters its initial voters,
     /// because nodes may already have voted in it.
-    private static Optional<String> shards(List<AddedShard> before, List<AddedShard> next) {
+    private static Optional<NodeListRejection> shards(List<AddedShard> before, List<AddedShard> next) {
         for (int i = 0; i < before.size(); i++) {
             var was = before.get(i);
             boolean isKept = i < next.size()
@@ -69,42 +75,49 @@ public final class NodeListRule {
                     && (was.initialVoters().isEmpty()
                             || next.get(i).initialVoters().equals(was.initialVoters()))
                     && next.get(i).stage().compareTo(was.stage()) >= 0;
-            if (!isKept) return Optional.of("the cluster has broker name " + was.name() + ", which cannot be removed");
+            if (!isKept)
+                return Optional.of(
+                        INVALID.because("the cluster has broker name " + was.name() + ", which cannot be removed"));
         }
         return Optional.empty();
     }
 
     /// Validates the names and the number of the shards that the new node list adds. `present` lists the existing
     /// shards. Returns the error, or empty.
-    static Optional<String> newShards(NodeList before, NodeList next, List<String> present) {
+    static Optional<NodeListRejection> newShards(NodeList before, NodeList next, List<String> present) {
         var names = new HashSet<>(present);
         for (var shard : before.added()) names.add(shard.name());
         for (var shard :
                 next.added().subList(before.added().size(), next.added().size())) {
             var fault = NodeConfig.shardNameError(shard.name());
-            if (fault.isPresent()) return fault;
+            if (fault.isPresent())
+                return Optional.of(INVALID.because(fault.get().message()));
             // The transport's keepalive channel has this name. A node without peers may still use it.
             if (shard.name().equals(Network.KEEP_ALIVE))
-                return Optional.of("a broker name cannot be " + shard.name() + ": choose another name");
-            if (!names.add(shard.name())) return Optional.of("broker name " + shard.name() + " already exists");
+                return Optional.of(
+                        INVALID.because("a broker name cannot be " + shard.name() + ": choose another name"));
+            if (!names.add(shard.name()))
+                return Optional.of(INVALID.because("broker name " + shard.name() + " already exists"));
         }
         return names.size() > NodeConfig.MAX_SHARDS
-                ? Optional.of("a cluster can have at most " + NodeConfig.MAX_SHARDS + " broker names")
+                ? Optional.of(INVALID.because("a cluster can have at most " + NodeConfig.MAX_SHARDS + " broker names"))
                 : Optional.empty();
     }
 
-    private static Optional<String> objection(Listed before, Listed next) {
+    private static Optional<NodeListRejection> objection(Listed before, Listed next) {
         if (before.role() == Role.LEFT && next.role() != Role.LEFT)
-            return Optional.of(
-                    before.node() + " has left the cluster: give the node another name, or another data directory");
+            return Optional.of(INVALID.because(
+                    before.node() + " has left the cluster: give the node another name, or another data directory"));
         if (before.role() == Role.VOTER && next.role() == Role.LEFT)
-            return Optional.of(before.node() + " is still a voter: it must stop voting before it can leave");
+            return Optional.of(
+                    INVALID.because(before.node() + " is still a voter: it must stop voting before it can leave"));
         return Optional.empty();
     }
 
     /// Returns the reason why the nodes that `next` removes may not leave yet, given each shard's state; empty if
     /// they may.
-    public static Optional<String> stillNeeded(NodeList before, NodeList next, List<ReplicationView> shards) {
+    public static Optional<NodeListRejection> stillNeeded(
+            NodeList before, NodeList next, List<ReplicationView> shards) {
         return shards.stream()
                 .flatMap(shard ->
                         stillVoting(next, shard.shard(), shard.voters())
@@ -114,17 +127,17 @@ public final class NodeListRule {
     }
 
     /// Returns an error if a node that `next` removes is still one of the shard's voters.
-    static Optional<String> stillVoting(NodeList next, String shard, VotersView voters) {
+    static Optional<NodeListRejection> stillVoting(NodeList next, String shard, VotersView voters) {
         return next.gone().stream()
                 .filter(node -> voters.now().contains(node) || voters.next().contains(node))
                 .findFirst()
-                .map(node ->
-                        node + " is still a voter in " + shard + ": wait until it has stopped voting, and try again");
+                .map(node -> TOO_EARLY.because(
+                        node + " is still a voter in " + shard + ": wait until it has stopped voting, and try again"));
     }
 
     /// Returns an error if a node would leave while the shard has no leader. The shard may have an uncommitted
     /// voter change, and need a node that is not among its committed voters.
-    static Optional<String> withoutLeader(NodeList before, NodeList next, ReplicationView shard) {
+    static Optional<NodeListRejection> withoutLeader(NodeList before, NodeList next, ReplicationView shard) {
         var present = before.present().stream().map(Listed::node).toList();
         boolean isAnyLeaving = next.present().stream()
                         .map(Listed::node)
@@ -132,23 +145,24 @@ public final class NodeListRule {
                         .count()
                 < present.size();
         return isAnyLeaving && shard.leader().isEmpty()
-                ? Optional.of(shard.shard()
-                        + " has no leader, and may need every node to elect one: wait for a leader, and try again")
+                ? Optional.of(TOO_EARLY.because(shard.shard()
+                        + " has no leader, and may need every node to elect one: wait for a leader, and try again"))
                 : Optional.empty();
     }
 
     /// Returns an error if a membership change would rely on a node that is down. That is the case if the node
     /// would become a shard's voter, or remain one while the shard loses fault tolerance. The old list, `before`,
     /// must name its nodes explicitly.
-    public static Optional<String> needsDown(NodeList before, NodeList next, List<String> shards, Set<NodeId> down) {
+    public static Optional<NodeListRejection> needsDown(
+            NodeList before, NodeList next, List<String> shards, Set<NodeId> down) {
         for (int shard = 0; shard < shards.size(); shard++) {
             var was = before.votersOf(shard);
             var wanted = next.votersOf(shard);
             boolean isWeaker = spare(wanted, down) < spare(was, down);
             for (var node : wanted)
                 if (down.contains(node) && (isWeaker || !was.contains(node)))
-                    return Optional.of(node + " is down, and " + shards.get(shard) + " would depend on it: start it"
-                            + " first, or remove or replace it");
+                    return Optional.of(TOO_EARLY.because(node + " is down, and " + shards.get(shard)
+                            + " would depend on it: start it" + " first, or remove or replace it"));
         }
         return Optional.empty();
     }
@@ -158,50 +172,53 @@ public final class NodeListRule {
         return voters.stream().filter(node -> !down.contains(node)).count() - (voters.size() / 2 + 1);
     }
 
-    private static Optional<String> size(NodeList next) {
+    private static Optional<NodeListRejection> size(NodeList next) {
         if (next.nodes().size() > NodeConfig.MAX_MEMBERS)
-            return Optional.of("a cluster can have " + NodeConfig.MAX_MEMBERS
+            return Optional.of(INVALID.because("a cluster can have " + NodeConfig.MAX_MEMBERS
                     + " nodes over its lifetime, and this one has reached"
-                    + " that limit: replace a node under its existing name");
+                    + " that limit: replace a node under its existing name"));
         int names = next.present().stream()
                 .mapToInt(listed -> listed.node().name().length())
                 .sum();
         if (names > MAX_NAME_CHARS)
-            return Optional.of("the node names total " + names + " characters; the maximum is " + MAX_NAME_CHARS
-                    + ": choose shorter ones");
+            return Optional.of(INVALID.because("the node names total " + names + " characters; the maximum is "
+                    + MAX_NAME_CHARS + ": choose shorter ones"));
         if (next.toString().length() > NodeList.MAX_CHARS)
-            return Optional.of("the names, addresses and racks of all nodes, including removed ones, exceed "
-                    + NodeList.MAX_CHARS + " characters: choose shorter ones");
+            return Optional.of(
+                    INVALID.because("the names, addresses and racks of all nodes, including removed ones, exceed "
+                            + NodeList.MAX_CHARS + " characters: choose shorter ones"));
         var seen = new HashSet<NodeId>();
         for (var listed : next.present())
-            if (!seen.add(listed.node())) return Optional.of("node " + listed.node() + " already exists");
+            if (!seen.add(listed.node()))
+                return Optional.of(INVALID.because("node " + listed.node() + " already exists"));
         return Optional.empty();
     }
 
     /// Validates the list's replication factor and replica placement. Returns the error, or empty.
-    static Optional<String> replicationFactor(NodeList next, int shards) {
+    static Optional<NodeListRejection> replicationFactor(NodeList next, int shards) {
         int replicationFactor = next.placement().replicationFactor();
         if (replicationFactor != 0 && (replicationFactor < 3 || replicationFactor % 2 == 0))
-            return Optional.of(replicationFactor + " replicas tolerate no more failures than "
-                    + Math.max(1, replicationFactor - 1) + ": choose 3, 5 or 7, or a replica on every node");
+            return Optional.of(INVALID.because(replicationFactor + " replicas tolerate no more failures than "
+                    + Math.max(1, replicationFactor - 1) + ": choose 3, 5 or 7, or a replica on every node"));
         if (Math.min(replicationFactor, next.with(Role.VOTER).size()) > VotingConfiguration.MAX_VOTERS)
-            return Optional.of("a broker name can have at most " + VotingConfiguration.MAX_VOTERS
-                    + " voters, but the replication factor is " + replicationFactor + ": choose 3, 5 or 7");
+            return Optional.of(INVALID.because("a broker name can have at most " + VotingConfiguration.MAX_VOTERS
+                    + " voters, but the replication factor is " + replicationFactor + ": choose 3, 5 or 7"));
         return next.isPlaced(shards)
                 ? Optional.empty()
-                : Optional.of("the list does not assign replicas for each of the " + shards + " broker names");
+                : Optional.of(INVALID.because(
+                        "the list does not assign replicas for each of the " + shards + " broker names"));
     }
 
-    private static Optional<String> voters(NodeList next) {
+    private static Optional<NodeListRejection> voters(NodeList next) {
         int count = next.with(Role.VOTER).size();
         if (count > VotingConfiguration.MAX_VOTERS && next.placement().replicationFactor() == 0)
-            return Optional.of("with more than " + VotingConfiguration.MAX_VOTERS
+            return Optional.of(INVALID.because("with more than " + VotingConfiguration.MAX_VOTERS
                     + " nodes, not every node can hold every replica: first set the"
-                    + " replication factor, for example with 'trijet node copies 3'");
-        if (count == 0) return Optional.of("at least one node must vote");
+                    + " replication factor, for example with 'trijet node copies 3'"));
+        if (count == 0) return Optional.of(INVALID.because("at least one node must vote"));
         if (count == 2)
-            return Optional.of("two voters tolerate no failure, like a single one,"
-                    + " and each message would wait for both: choose one, or at least three");
+            return Optional.of(INVALID.because("two voters tolerate no failure, like a single one,"
+                    + " and each message would wait for both: choose one, or at least three"));
         return Optional.empty();
     }
 }

@@ -58,7 +58,7 @@ public final class ReplicaRepair implements Feature {
 
     private boolean isAllowed(NodeList next) {
         var objection = members.objection(next);
-        objection.ifPresent(this::warn);
+        objection.map(NodeListRejection::message).ifPresent(this::warn);
         return objection.isEmpty();
     }
 

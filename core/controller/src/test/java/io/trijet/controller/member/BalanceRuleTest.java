@@ -89,7 +89,7 @@ final class BalanceRuleTest {
         assertThat(usage(list, 1_000, List.of(10L, 209L, 210L, 210L, 210L)).objection(list, without))
                 .isEmpty();
         assertThat(usage(list, 1_000, List.of(10L, 211L, 210L, 210L, 210L)).objection(list, without))
-                .hasValueSatisfying(why -> assertThat(why).contains("n0 must copy 21", "85 % full"));
+                .hasValueSatisfying(why -> assertThat(why.message()).contains("n0 must copy 21", "85 % full"));
     }
 
     @Test

@@ -36,6 +36,7 @@ final class NodeListRuleTest {
 
     private static String objection(String before, String next) {
         return NodeListRule.objection(list(4, before), CONFIGURED, list(before.isEmpty() ? 1 : 5, next))
+                .map(NodeListRejection::message)
                 .orElse("");
     }
 
@@ -69,7 +70,7 @@ final class NodeListRuleTest {
     @Test
     void of_two_who_change_the_nodes_at_once_one_is_rejected() {
         assertThat(NodeListRule.objection(list(5, "v0 v1 v2"), CONFIGURED, list(5, "v0 v1 v2 v3")))
-                .hasValueSatisfying(why -> assertThat(why).contains("changed concurrently"));
+                .hasValueSatisfying(why -> assertThat(why.message()).contains("changed concurrently"));
     }
 
     @Test
@@ -88,7 +89,7 @@ final class NodeListRuleTest {
         assertThat(NodeListRule.replicationFactor(list(5, "v0 v1 v2").withReplicationFactor(11, 3), 3))
                 .isEmpty();
         assertThat(NodeListRule.replicationFactor(ten.withReplicationFactor(11, 3), 3))
-                .hasValueSatisfying(why -> assertThat(why).contains("at most 9 voters"));
+                .hasValueSatisfying(why -> assertThat(why.message()).contains("at most 9 voters"));
     }
 
     @ParameterizedTest
@@ -125,6 +126,7 @@ final class NodeListRuleTest {
             String before, String next, String down, String why) {
         var dead = Stream.of(down.split(" ", -1)).map(NodeId::new).collect(Collectors.toSet());
         assertThat(NodeListRule.needsDown(list(4, before), list(5, next), List.of("broker-a"), dead)
+                        .map(NodeListRejection::message)
                         .map(rejection -> rejection.substring(0, rejection.indexOf(',')))
                         .orElse(""))
                 .isEqualTo(why);

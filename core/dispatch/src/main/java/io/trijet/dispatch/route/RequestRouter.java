@@ -22,6 +22,7 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.Result;
 import io.trijet.protocol.name.Language;
 import io.trijet.replication.FeatureLevel;
+import io.trijet.replication.LevelTooLow;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.message.MessageFinder.Found;
 import io.trijet.shard.request.ArrivedRequest;
@@ -123,6 +124,7 @@ public final class RequestRouter {
     private Optional<Response> levelFault(ArrivedRequest request) {
         if (!(request.content() instanceof EditRequest)) return Optional.empty();
         return level.rejection(FeatureLevel.ACCOUNTS, "edits")
+                .map(LevelTooLow::message)
                 .map(why -> Response.reject(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, why));
     }
 

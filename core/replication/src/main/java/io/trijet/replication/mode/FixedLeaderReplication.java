@@ -23,6 +23,7 @@ import io.trijet.replication.wire.MemberMessage.OpenTerm;
 import io.trijet.replication.wire.MemberMessage.OpenTermResponse;
 import io.trijet.storage.Log;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -153,9 +154,9 @@ final class FixedLeaderReplication extends ReplicatedMember implements TermTakeo
     @Override
     public void promote(boolean acceptDataLoss, Consumer<PromoteOutcome> outcome) {
         assert lane.isCurrent() : "promote outside of the lane";
-        var why = whyNotPromote(acceptDataLoss);
-        if (!why.isEmpty()) {
-            outcome.accept(new PromoteOutcome.Rejected(why));
+        var rejection = promotionRejection(acceptDataLoss);
+        if (rejection.isPresent()) {
+            outcome.accept(rejection.get());
         } else if (role() instanceof LeaderRole leading) {
             outcome.accept(new PromoteOutcome.Promoted(leading.leadership().term(), 0, 0));
         } else {
@@ -167,25 +168,29 @@ final class FixedLeaderReplication extends ReplicatedMember implements TermTakeo
         }
     }
 
-    private String whyNotPromote(boolean acceptDataLoss) {
-        if (isEnded() || isDraining()) return membership.self() + " is shutting down";
+    private Optional<PromoteOutcome.Rejected> promotionRejection(boolean acceptDataLoss) {
+        if (isEnded() || isDraining()) return rejected(membership.self() + " is shutting down");
         if (role() instanceof TermTakeover opening && opening.cause() != Cause.RESTART)
-            return "a promotion is already in progress";
+            return rejected("a promotion is already in progress");
         if (!local.state().isAvailable())
-            return "this node has not received its broker state yet: promote another node";
-        if (!local.isIntact()) return "this node's log is damaged and not repaired yet: promote another node";
+            return rejected("this node has not received its broker state yet: promote another node");
+        if (!local.isIntact()) return rejected("this node's log is damaged and not repaired yet: promote another node");
         if (!store.remembered().isConfirmed() && !acceptDataLoss)
-            return "this node's disk was replaced or rolled back, and it has not caught up with"
+            return rejected("this node's disk was replaced or rolled back, and it has not caught up with"
                     + " the other nodes yet: promote another node, or start the missing ones."
-                    + " Only if they are permanently lost: --accept-data-loss discards what this node lacks";
+                    + " Only if they are permanently lost: --accept-data-loss discards what this node lacks");
         var unsure = membership.others().stream()
                 .filter(member -> !rollback.isCompared(member))
                 .toList();
         if (!unsure.isEmpty() && !acceptDataLoss)
-            return "this node is waiting for " + unsure
+            return rejected("this node is waiting for " + unsure
                     + " to confirm that its disk has not lost data: retry the promotion in a moment."
-                    + " Only if they are permanently lost: --accept-data-loss discards what this node lacks";
-        return "";
+                    + " Only if they are permanently lost: --accept-data-loss discards what this node lacks");
+        return Optional.empty();
+    }
+
+    private static Optional<PromoteOutcome.Rejected> rejected(String why) {
+        return Optional.of(new PromoteOutcome.Rejected(why));
     }
 
     @Override

@@ -226,19 +226,20 @@ final class ForcedRecovery {
 
     void recover(RecoveryRequest request, Consumer<RecoveryOutcome> outcome) throws IOException {
         var rejection = rejection();
-        if (rejection.isPresent()) outcome.accept(rejected(rejection.get()));
+        if (rejection.isPresent()) outcome.accept(rejection.get());
         else survey.request(responses -> outcome.accept(decide(request, responses)));
     }
 
     /// Returns the reason for rejecting a recovery request, if any. An empty data directory has a separate error
     /// message, because it does not know the cluster's feature level yet.
-    private Optional<String> rejection() {
-        if (survey.isBusy()) return Optional.of("another recovery request is being evaluated: try again");
+    private Optional<RecoveryOutcome> rejection() {
+        if (survey.isBusy()) return Optional.of(rejected("another recovery request is being evaluated: try again"));
         return level.rejection(FeatureLevel.RECOVERY, "forced recoveries")
-                .map(why -> local.log().end() > 0
-                        ? why
+                .map(tooLow -> local.log().end() > 0
+                        ? tooLow.message()
                         : membership.self() + " has no replica: start a node that has one,"
-                                + " or restore a backup, which loses all newer messages");
+                                + " or restore a backup, which loses all newer messages")
+                .map(this::rejected);
     }
 
     private RecoveryOutcome rejected(String why) {

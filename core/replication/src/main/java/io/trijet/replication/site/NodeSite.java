@@ -179,7 +179,7 @@ public final class NodeSite implements Sites {
 
     /// Returns why a shard must reject messages for lack of a second zone; empty if it can accept them. `keeps`
     /// matches the members that hold its replicas.
-    public Optional<String> rejection(Predicate<NodeId> keeps) {
+    public Optional<NoSecondZone> rejection(Predicate<NodeId> keeps) {
         if (!needsTwoZones()) return Optional.empty();
         var own = settings().zone();
         for (var member : detector.all().entrySet()) {
@@ -188,9 +188,7 @@ public final class NodeSite implements Sites {
             if (isReachable && !zone.isEmpty() && !zone.equals(own) && keeps.test(member.getKey()))
                 return Optional.empty();
         }
-        return Optional.of("ack-zones = 2, but no replica outside zone " + own
-                + " is reachable: bring one back. 'trijet zone relax' continues without it, but new messages are"
-                + " then lost if this zone fails, or if the other zone has continued after a forced recovery");
+        return Optional.of(new NoSecondZone(own));
     }
 
     @Override

@@ -57,7 +57,7 @@ record BrokerNameRoutes(NodeQueries queries, HttpAccess access, Supplier<NodeLis
     private void add(ServerRequest request, ServerResponse response) {
         var name = ControlChanges.body(access, request).path("name").asString("");
         NodeConfig.shardNameError(name).ifPresent(fault -> {
-            throw Problem.wrongParameter(fault, "send for example {\"name\":\"broker-d\"}");
+            throw Problem.wrongParameter(fault.message(), "send for example {\"name\":\"broker-d\"}");
         });
         if (names().brokerNames().stream().noneMatch(known -> known.name().equals(name))) {
             LOG.info("broker={} asked for remote={}", name, ControlChanges.remote(request));

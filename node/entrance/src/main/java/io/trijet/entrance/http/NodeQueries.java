@@ -14,6 +14,7 @@ import io.trijet.broker.log.UnservedMessages;
 import io.trijet.cluster.config.NodeList;
 import io.trijet.cluster.retention.DeletionForecasts;
 import io.trijet.cluster.retention.RetentionAgreement;
+import io.trijet.controller.member.NodeListRejection;
 import io.trijet.controller.upgrade.UpgradeOutcome;
 import io.trijet.entrance.login.Person;
 import io.trijet.entrance.metrics.MessageLocator;
@@ -223,7 +224,7 @@ public final class NodeQueries implements MessageLocator {
 
     /// Validates a membership change without applying it. Returns the reason why it would be rejected, or empty if
     /// it would be accepted.
-    Optional<String> validateNodes(NodeList next) {
+    Optional<NodeListRejection> validateNodes(NodeList next) {
         return required(LONG_TIMEOUT, answer -> requiredNode().validateNodes(next, answer));
     }
 

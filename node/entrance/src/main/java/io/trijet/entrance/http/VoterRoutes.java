@@ -10,6 +10,7 @@ import io.trijet.api.answer.ClusterVoters;
 import io.trijet.cluster.config.NodeList;
 import io.trijet.config.Keys;
 import io.trijet.config.ServerConfig;
+import io.trijet.controller.member.NodeListRejection;
 import io.trijet.controller.member.NodeListRule;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
@@ -68,6 +69,7 @@ record VoterRoutes(NodeQueries queries, HttpAccess access, Supplier<ServerConfig
                         shard.wanted().stream().filter(node -> !shard.voters().contains(node)))
                 .distinct()
                 .flatMap(node -> queries.requiredNode().disks().lackOfRoom(new NodeId(node)).stream())
+                .map(NodeListRejection::message)
                 .toList();
     }
 
@@ -110,11 +112,13 @@ record VoterRoutes(NodeQueries queries, HttpAccess access, Supplier<ServerConfig
                 !next.nodes().equals(before.nodes()) || !next.placement().equals(before.placement());
         if (isNew) {
             reject(NodeListRule.needsDown(
-                    before, next, queries.requiredNode().config().shards(), down()));
+                            before, next, queries.requiredNode().config().shards(), down())
+                    .map(NodeListRejection::message));
             var removed = new TreeSet<>(left);
             removed.addAll(leaving);
             LinkSurvey.requireOtherRelay(queries, removed, "Nodes not changed", "add a node that reaches both");
-            if (ControlChanges.isDryRun(body)) reject(queries.validateNodes(next));
+            if (ControlChanges.isDryRun(body))
+                reject(queries.validateNodes(next).map(NodeListRejection::message));
             else change(next, request);
         }
         send(response, voters());
@@ -191,7 +195,7 @@ record VoterRoutes(NodeQueries queries, HttpAccess access, Supplier<ServerConfig
             var rack = each.getValue();
             NodeList.Listed.rackNameError(rack).ifPresent(fault -> {
                 throw Problem.wrongParameter(
-                        "field 'racks' is invalid: " + fault, "send for example {\"n0\":\"eu-1a\"}");
+                        "field 'racks' is invalid: " + fault.message(), "send for example {\"n0\":\"eu-1a\"}");
             });
             racks.put(new NodeId(each.getKey()), rack);
         }
