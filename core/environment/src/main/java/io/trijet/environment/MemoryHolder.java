@@ -48,10 +48,9 @@ public enum MemoryHolder {
     /// The cold reads of consumers.
     CONSUMER_LOADS(POLLS, kibibytes(256).perShard()),
 
-    /// Calls on the gRPC port. Half of the minimum is only for the calls that consumers need to make progress.
+    /// The gRPC calls, both in the port and in the sessions. Half of the minimum is only for the calls that consumers
+    /// need to make progress.
     GRPC_CALLS(REQUESTS, percentOfHeap(2)),
-    /// Calls that have ended while the broker still has their requests.
-    CANCELLED_CALLS(REQUESTS, mebibytes(1)),
     /// The changes of invisible time that sessions request for their consumers.
     SESSION_REQUESTS(REQUESTS),
     /// Responses to receive calls whose bodies wait to be decompressed.

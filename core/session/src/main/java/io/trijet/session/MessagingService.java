@@ -6,6 +6,7 @@ import io.trijet.broker.node.NodeParts;
 import io.trijet.cluster.config.DelayLimits;
 import io.trijet.controller.group.NewGroupRule;
 import io.trijet.dispatch.access.AccessControl;
+import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryHolder;
 import io.trijet.grpc.health.HealthCheckRequest;
 import io.trijet.grpc.reflection.ServerReflectionRequest;
@@ -30,8 +31,8 @@ import io.trijet.session.call.Call;
 import io.trijet.session.call.CallListener;
 import io.trijet.session.call.CallPermissions;
 import io.trijet.session.call.CallService;
+import io.trijet.session.call.CallSizes;
 import io.trijet.session.call.Caller;
-import io.trijet.session.call.CancelledCalls;
 import io.trijet.session.call.FilterSizes;
 import io.trijet.session.call.Method;
 import io.trijet.session.call.RequestParser;
@@ -73,6 +74,8 @@ public final class MessagingService implements CallService {
     private static final String LANE = "version 5 sessions";
 
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    /// The size up to which the port alone decides whether a call fits, because it keeps a reserve for consumers.
+    private static final int SMALL_BYTES = 128 << 10;
 
     private final SessionLane lane;
     private final AccessControl access;
@@ -81,7 +84,7 @@ public final class MessagingService implements CallService {
     private final Renewals renewals;
     private final Producing producing;
     private final SendQueues sends;
-    private final CancelledCalls cancelled;
+    private final MemoryAccount callMemory;
     private final Recalling recalling;
     private final Receiving receiving;
     private final Consuming consuming;
@@ -125,7 +128,7 @@ public final class MessagingService implements CallService {
                 memory.open(MemoryHolder.SESSIONS));
         producing = new Producing(lane, broker, routes, types, new MessageRules(limits, delays), level);
         sends = new SendQueues(lane, node.environment());
-        cancelled = new CancelledCalls(memory);
+        callMemory = memory.open(MemoryHolder.GRPC_CALLS);
         recalling = new Recalling(broker);
         receiving = new Receiving(lane, broker, sessions, renewals, catalog, level, memory);
         consuming = new Consuming(broker, renewals, limits);
@@ -150,12 +153,9 @@ public final class MessagingService implements CallService {
     @Override
     public CallListener open(Method method, Caller caller, OptionalLong timeoutNanos, Responder responder) {
         var call = new Call(lane, method, caller, timeoutNanos, responder);
-        if (method.isMessaging())
-            call.guard(() -> authenticationFault(call).ifPresent(status -> {
-                method.reject(responder, status);
-                call.post(call::cancel);
-            }));
-        return new Listener(call);
+        var listener = new Listener(call, responder);
+        if (method.isMessaging()) call.guard(() -> authenticationFault(call).ifPresent(listener::rejectAtOnce));
+        return listener;
     }
 
     private Optional<Status> authenticationFault(Call call) {
@@ -211,14 +211,11 @@ public final class MessagingService implements CallService {
     }
 
     private void receive(ReceiveMessageRequest request, Call call) {
-        sessions.onReceive(
-                call,
-                request,
-                () -> call.guard(() -> {
-                    if (call.isOver()) return;
-                    unordered.onReceive(request);
-                    receiving.receive(request, call);
-                }));
+        sessions.onReceive(call, request, () -> {
+            if (call.isOver()) return;
+            unordered.onReceive(request);
+            receiving.receive(request, call);
+        });
     }
 
     private void terminate(Call call) {
@@ -230,38 +227,63 @@ public final class MessagingService implements CallService {
                 .build());
     }
 
-    /// Parses a call's requests on the transport's thread, and passes them to the session lane.
+    /// Parses a call's requests on the transport's thread, charges them, and passes them to the session lane.
+    ///
+    /// The lane gets no task for a call that was never charged, so nothing uncounted piles up while it is blocked.
     private final class Listener implements CallListener {
         private final Call call;
+        private final Responder responder;
+        private boolean isRejected;
+        private boolean wasCharged;
 
-        Listener(Call call) {
+        Listener(Call call, Responder responder) {
             this.call = call;
+            this.responder = responder;
+        }
+
+        void rejectAtOnce(Status status) {
+            isRejected = true;
+            call.method().reject(responder, status);
         }
 
         @Override
         public void request(byte[] bytes) {
+            if (isRejected) return;
             call.guard(() -> {
                 var request = RequestParser.parse(call.method(), bytes);
-                if (request.orElse(null) instanceof SendMessageRequest send && sends.shedsOnArrival(send, call)) return;
-                long retainedBytes = CancelledCalls.retainedBytes(call.method(), bytes);
-                call.offer(() -> request.ifPresentOrElse(
-                        known -> {
-                            if (cancelled.admit(call, retainedBytes)) admit(known, call);
-                        },
-                        () -> call.reject(
-                                Code.BAD_REQUEST,
-                                "the request is malformed, or has more than " + RequestParser.MAX_FIELDS + " fields")));
+                if (chargeOrReject(CallSizes.of(call.method(), call.caller(), bytes, request))) pass(request);
             });
+        }
+
+        /// A stream is always charged, because an error would end its session. It has one request at a time.
+        private boolean chargeOrReject(long bytes) {
+            if (bytes > SMALL_BYTES && !call.method().isStream() && !callMemory.admits(bytes)) {
+                rejectAtOnce(Statuses.of(Code.TOO_MANY_REQUESTS, callMemory.reject()));
+                return false;
+            }
+            call.chargeTo(callMemory, bytes);
+            wasCharged = true;
+            return true;
+        }
+
+        private void pass(Optional<Message> request) {
+            if (request.orElse(null) instanceof SendMessageRequest send && sends.shedsOnArrival(send, call)) return;
+            call.offer(() -> request.ifPresentOrElse(
+                    known -> admit(known, call),
+                    () -> call.reject(
+                            Code.BAD_REQUEST,
+                            "the request is malformed, or has more than " + RequestParser.MAX_FIELDS + " fields")));
         }
 
         @Override
         public void halfClose() {
-            call.post(() -> call.answer(List.of()));
+            if (wasCharged) call.post(() -> call.answer(List.of()));
+            else if (!isRejected) responder.finish(List.of());
         }
 
         @Override
         public void cancel() {
-            call.post(call::cancel);
+            if (wasCharged) call.post(call::cancel);
         }
     }
 }

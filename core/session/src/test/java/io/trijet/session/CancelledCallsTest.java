@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import com.google.protobuf.MessageLite;
+import io.trijet.environment.Address;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
 import io.trijet.grpc.wire.AckMessageRequest;
@@ -14,11 +16,19 @@ import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.ReceiveMessageRequest;
 import io.trijet.grpc.wire.SendMessageRequest;
 import io.trijet.replication.FeatureLevel;
+import io.trijet.session.call.Abort;
+import io.trijet.session.call.Caller;
 import io.trijet.session.call.FilterSizes;
+import io.trijet.session.call.GrpcClientConnection;
+import io.trijet.session.call.Method;
+import io.trijet.session.call.Responder;
 import io.trijet.session.call.Times;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -26,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Calls that their clients cancel while the broker still has their requests. Node 0 is the leader.
+/// Calls that their clients cancel while the node still has their requests. Node 0 is the leader.
 final class CancelledCallsTest {
     private static final int LARGE = 1 << 20;
     private static final Duration MOMENT = Duration.ofMillis(50);
@@ -128,6 +138,56 @@ final class CancelledCallsTest {
         assertThat(client.acknowledge(message)).isEqualTo(Code.OK);
         cluster.pass(Duration.ofSeconds(5));
         assertThat(memory(0).usedBytes(MemoryShare.REQUESTS)).isZero();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void cancelled_calls_stay_within_the_budget_while_the_session_lane_is_blocked(Large what) {
+        var client = new TestClient(cluster, 1, "client").withStream();
+        client.send(1);
+        var request = request(what, client, TestClient.handle(client.receive().getFirst()));
+        cluster.node(1).machine().pause();
+        long before = liveHeapBytes();
+
+        cancelAll(client, request, what.callCount);
+
+        long limitBytes = memory(1).limitBytes(MemoryShare.REQUESTS);
+        assertThat(liveHeapBytes() - before).isLessThan(limitBytes / 4 * 5);
+        assertThat(memory(1).usedBytes(MemoryShare.REQUESTS)).isBetween(limitBytes - 4 * LARGE, limitBytes);
+        cluster.node(1).machine().resume();
+        cluster.pass(Duration.ofSeconds(1));
+        assertThat(memory(1).usedBytes(MemoryShare.REQUESTS)).isZero();
+    }
+
+    @Test
+    void a_call_that_is_cancelled_before_its_request_leaves_no_task_on_a_blocked_lane() {
+        cluster.node(1).machine().pause();
+        var connection = new GrpcClientConnection(new Address("127.0.0.1", 1), false);
+        var caller = Caller.of(connection, name -> name.equals("x-mq-client-id") ? "client" : "");
+        var reachable = new WeakReference<>(caller);
+
+        cluster.node(1)
+                .service()
+                .open(Method.SEND_MESSAGE, caller, OptionalLong.empty(), new Unheard())
+                .cancel();
+        caller = null;
+
+        System.gc();
+        assertThat(reachable.get()).isNull();
+    }
+
+    private static final class Unheard implements Responder {
+        @Override
+        public void send(MessageLite message) {}
+
+        @Override
+        public void finish(List<? extends MessageLite> messages) {}
+
+        @Override
+        public void abort(Abort code, String why) {}
+
+        @Override
+        public void readNext() {}
     }
 
     @Test

@@ -2,13 +2,21 @@
 package io.trijet.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
+import com.google.protobuf.ByteString;
+import io.trijet.cluster.config.AccessMode;
+import io.trijet.cluster.config.AccessSettings;
+import io.trijet.cluster.config.UserSecrets;
 import io.trijet.environment.MemoryShare;
 import io.trijet.grpc.wire.Address;
 import io.trijet.grpc.wire.ClientType;
 import io.trijet.grpc.wire.Endpoints;
 import io.trijet.grpc.wire.ReceiveMessageRequest;
+import io.trijet.grpc.wire.SendMessageRequest;
 import io.trijet.grpc.wire.TelemetryCommand;
+import io.trijet.protocol.access.Credentials;
+import io.trijet.replication.FeatureLevel;
 import io.trijet.session.call.Method;
 import io.trijet.session.call.Times;
 import java.io.IOException;
@@ -16,6 +24,7 @@ import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.assertj.core.api.MapAssert;
@@ -39,6 +48,50 @@ final class OpenCallsTest {
         cluster.pass(Duration.ofSeconds(1));
 
         assertThat(calls).noneMatch(RecordedCall::isEnded).noneMatch(RecordedCall::holdsRequest);
+    }
+
+    @Test
+    void receives_count_while_they_wait_for_the_users_to_load() throws IOException {
+        var access = new AccessSettings(
+                AccessMode.ENFORCING,
+                UserSecrets.unsealed(),
+                Optional.of(new Credentials("admin", "the secret of the first user")),
+                false,
+                10);
+        var starting = new SimulatedGrpcCluster(
+                List.of(SimulatedGrpcCluster.BROKER), FeatureLevel.NEWEST, settings -> settings.with(access));
+        starting.node(0).machine().kill();
+        starting.node(2).machine().kill();
+        starting.pass(Duration.ofSeconds(2));
+        var consumer = new TestClient(starting, 1, "consumer");
+        var memory = starting.node(1).broker().parts().environment().memory();
+        long idleBytes = memory.usedBytes(MemoryShare.REQUESTS);
+
+        var calls = Stream.generate(() -> consumer.begin(poll.build(), Duration.ofSeconds(30)))
+                .limit(100)
+                .toList();
+        starting.pass(Duration.ofMillis(200));
+
+        assertThat(calls).noneMatch(RecordedCall::isEnded);
+        assertThat(memory.usedBytes(MemoryShare.REQUESTS)).isGreaterThan(100 * 1000);
+        calls.forEach(RecordedCall::cancel);
+        starting.pass(Duration.ofMillis(200));
+        assertThat(memory.usedBytes(MemoryShare.REQUESTS)).isEqualTo(idleBytes);
+    }
+
+    @Test
+    void a_send_counts_its_properties_three_times_and_its_body_once() {
+        int bytes = 30_000;
+        var memory = cluster.node(1).broker().parts().environment().memory();
+        var message = client.message(SimulatedGrpcCluster.TOPIC, _ -> {}).toBuilder()
+                .putUserProperties("key", "v".repeat(bytes))
+                .setBody(ByteString.copyFrom(new byte[bytes]));
+
+        client.begin(SendMessageRequest.newBuilder().addMessages(message).build(), Duration.ofSeconds(3));
+
+        assertThat(memory.usedBytes(MemoryShare.REQUESTS)).isCloseTo(4L * bytes, within(2048L));
+        cluster.pass(Duration.ofSeconds(1));
+        assertThat(memory.usedBytes(MemoryShare.REQUESTS)).isZero();
     }
 
     @ParameterizedTest

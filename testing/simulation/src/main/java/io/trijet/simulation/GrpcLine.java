@@ -11,7 +11,6 @@ import io.trijet.session.call.CallListener;
 import io.trijet.session.call.Caller;
 import io.trijet.session.call.GrpcClientConnection;
 import io.trijet.session.call.Method;
-import io.trijet.session.call.RequestParser;
 import io.trijet.session.call.Responder;
 import io.trijet.world.SimulatedConnection;
 import java.lang.foreign.MemorySegment;
@@ -32,9 +31,6 @@ final class GrpcLine implements SimulatedConnection.Client, SimulatedBalancer.Pi
     private static final MemorySegment TOKEN = MemorySegment.ofArray(new byte[1]);
     /// What the real port charges for a call with ordinary headers, without its request.
     private static final int CALL_BYTES = 700;
-    /// The real port charges a request once, although the service also keeps it parsed. The port's own limits for the
-    /// bodies and the number of calls bound that excess.
-    private static final int REQUEST_COPIES = 2;
 
     /// The client's end of a call.
     interface Listener {
@@ -116,9 +112,8 @@ final class GrpcLine implements SimulatedConnection.Client, SimulatedBalancer.Pi
             served.add(exchange);
             var caller = Caller.of(atNode, name -> headers.getOrDefault(name, ""));
             exchange.service = service.open(exchange.method, caller, OptionalLong.of(timeoutNanos), exchange);
-            byte[] bytes = request.toByteArray();
-            exchange.request = bytes;
-            if (served.contains(exchange)) exchange.service.request(bytes);
+            exchange.hasRequest = true;
+            if (served.contains(exchange)) exchange.service.request(request.toByteArray());
         }));
         return () -> {
             if (atClient.remove(exchange)) send(exchange::cancelAtNode);
@@ -191,18 +186,17 @@ final class GrpcLine implements SimulatedConnection.Client, SimulatedBalancer.Pi
         private final Method method;
         private final Listener listener;
         private @Nullable CallListener service;
-        /// The encoded request, until the service releases it.
-        private byte @Nullable [] request;
+        /// Whether the service has a request that it has not released.
+        private boolean hasRequest;
 
         Exchange(Method method, Listener listener) {
             this.method = method;
             this.listener = listener;
         }
 
-        /// Follows `GrpcCall`, which leaves a waiting receive to the service.
+        /// Follows `GrpcCall`, which leaves a receive, and any call whose request is in use, to the service.
         long portBytes() {
-            if (request == null) return method == Method.RECEIVE_MESSAGE ? 0 : CALL_BYTES;
-            return CALL_BYTES + (long) REQUEST_COPIES * request.length + RequestParser.objectBytes(method, request);
+            return hasRequest || method == Method.RECEIVE_MESSAGE ? 0 : CALL_BYTES;
         }
 
         void cancelAtNode() {
@@ -233,12 +227,12 @@ final class GrpcLine implements SimulatedConnection.Client, SimulatedBalancer.Pi
 
         @Override
         public void readNext() {
-            request = null;
+            hasRequest = false;
         }
 
         @Override
         public void releaseRequest() {
-            request = null;
+            hasRequest = false;
         }
     }
 }

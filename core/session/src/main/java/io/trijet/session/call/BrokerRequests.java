@@ -73,25 +73,26 @@ public final class BrokerRequests {
     /// Submits a request that is rebuilt for each attempt, because it depends on the current time.
     public void send(Call call, String brokerName, Supplier<Request.Encodable> request, Consumer<Result> then) {
         Runnable[] hangUp = {() -> {}};
+        var attempt = request.get();
+        Consumer<Result> onResult = call.awaiting(result -> {
+            // Remove the listener, because one receive may submit hundreds of requests.
+            call.forget(hangUp[0]);
+            if (call.isOver() || !shouldRetry(result, call.leftNanos())) then.accept(result);
+            else
+                call.after(PAUSE_NANOS, () -> {
+                    if (call.isOver()) then.accept(result);
+                    else send(call, brokerName, request, then);
+                });
+        });
         submit(
                 call.caller(),
                 brokerName,
-                request.get(),
+                attempt,
                 listener -> {
                     hangUp[0] = listener;
                     call.whenUnwanted(listener);
                 },
-                result -> call.post(() -> call.onResult(() -> {
-                    // Remove the listener, because one receive may submit hundreds of requests.
-                    call.forget(hangUp[0]);
-                    if (call.isOver() || !shouldRetry(result, call.leftNanos())) then.accept(result);
-                    else
-                        call.after(PAUSE_NANOS, () -> {
-                            if (call.isOver()) then.accept(result);
-                            else send(call, brokerName, request, then);
-                        });
-                })));
-        call.onSubmitted();
+                result -> lane.post(() -> onResult.accept(result)));
     }
 
     /// Submits a request on behalf of a client that does not wait for the result.

@@ -3,17 +3,25 @@ package io.trijet.session.call;
 
 import com.google.protobuf.MessageLite;
 import io.trijet.environment.Lane;
+import io.trijet.environment.MemoryAccount;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// One call of a client, from its headers to its single response. Owned by the session lane.
 ///
 /// Its steps are guarded: if one throws, the call fails with an error.
+///
+/// A call is charged to the memory budget from the decoding of its request until it is *settled*: it is over, and the
+/// last of its steps has run. The transport counts only open streams, so calls that their clients cancel and retry
+/// during a stall would otherwise fill the heap. Every wait goes through `post`, `offer`, `after` or `awaiting`.
 public final class Call {
     /// The timeout assumed for a client that sends no deadline. It is also the default of all official clients.
     public static final long DEFAULT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -26,6 +34,8 @@ public final class Call {
 
     private static final Status FAILED = Statuses.of(Code.INTERNAL_SERVER_ERROR, "internal error; see the node's log");
 
+    private record Charge(MemoryAccount account, long bytes) {}
+
     private final SessionLane lane;
     private final Method method;
     private final Caller caller;
@@ -36,11 +46,13 @@ public final class Call {
     /// The tasks that make this call's requests to the broker stop waiting.
     private final List<Runnable> hangUps = new ArrayList<>();
 
+    /// The number of steps that are posted, scheduled or await a result.
+    private final AtomicInteger dueCount = new AtomicInteger();
+
+    private final AtomicReference<@Nullable Charge> charge = new AtomicReference<>();
+
     private Runnable whenCutOff = () -> {};
     private @Nullable Runnable whenSettled;
-    /// The number of requests that the broker has for this call.
-    private int submittedCount;
-
     /// How long the call waited before its headers were read. Written before the call reaches the lane.
     private long waitedNanos;
 
@@ -99,9 +111,33 @@ public final class Call {
         return isOver;
     }
 
-    /// Returns whether the call is over, and the broker has none of its requests.
-    boolean isSettled() {
-        return isOver && submittedCount == 0;
+    // ---- memory
+
+    /// Charges the call to `account` until it is settled, in place of any earlier charge. Thread-safe; another thread
+    /// must then post or offer a step.
+    public void chargeTo(MemoryAccount account, long bytes) {
+        account.reserve(bytes);
+        replaceCharge(new Charge(account, bytes));
+    }
+
+    private void replaceCharge(@Nullable Charge next) {
+        var previous = charge.getAndSet(next);
+        if (previous != null) previous.account.release(previous.bytes);
+    }
+
+    /// Sets the single listener that runs once the call is settled.
+    public void whenSettled(Runnable then) {
+        assert whenSettled == null : "a second listener: " + method;
+        whenSettled = then;
+        settleIfIdle();
+    }
+
+    private void settleIfIdle() {
+        if (!isOver || dueCount.get() > 0) return;
+        replaceCharge(null);
+        var then = whenSettled;
+        whenSettled = null;
+        if (then != null) then.run();
     }
 
     // ---- steps
@@ -115,18 +151,34 @@ public final class Call {
     /// Runs a step on the session lane (single-threaded executor), and fails the call if the step throws.
     /// Thread-safe.
     public void post(Runnable step) {
-        lane.lane().post(() -> guard(step));
+        lane.lane().post(new DueStep(step));
     }
 
     /// Posts the step that handles a client request, or rejects the call as busy if the lane's queue is full.
     /// Thread-safe.
     public void offer(Runnable step) {
-        if (!lane.lane().offer(() -> guard(step)))
-            post(() -> reject(Code.TOO_MANY_REQUESTS, "[OVERLOAD] the broker is busy; try again"));
+        var due = new DueStep(step);
+        if (lane.lane().offer(due)) return;
+        due.step = () -> reject(Code.TOO_MANY_REQUESTS, "[OVERLOAD] the broker is busy; try again");
+        lane.lane().post(due);
     }
 
     public Lane.Timer after(long delayNanos, Runnable step) {
-        return lane.lane().at(lane.nanos() + delayNanos, () -> guard(step));
+        var due = new DueStep(step);
+        var timer = lane.lane().at(lane.nanos() + delayNanos, due);
+        return () -> {
+            timer.cancel();
+            due.end();
+        };
+    }
+
+    /// Returns a callback that runs `step` with a result. It must be called exactly once, on the session lane.
+    public <T> Consumer<T> awaiting(Consumer<T> step) {
+        var due = new DueStep(() -> {});
+        return result -> {
+            due.step = () -> step.accept(result);
+            due.run();
+        };
     }
 
     /// Runs `then` when the call is completed or cancelled, or immediately if it has already ended.
@@ -162,32 +214,6 @@ public final class Call {
         hangUps.clear();
     }
 
-    /// Sets the single listener that runs once the call is over and the broker has none of its requests.
-    public void whenSettled(Runnable then) {
-        assert whenSettled == null : "a second listener: " + method;
-        whenSettled = then;
-        notifyIfSettled();
-    }
-
-    /// Notes a request to the broker. Exactly one call of `onResult` must follow.
-    void onSubmitted() {
-        submittedCount++;
-    }
-
-    /// Runs the step that handles a request's result, and which may submit the next request.
-    void onResult(Runnable step) {
-        submittedCount--;
-        guard(step);
-        notifyIfSettled();
-    }
-
-    private void notifyIfSettled() {
-        var then = whenSettled;
-        if (then == null || !isSettled()) return;
-        whenSettled = null;
-        then.run();
-    }
-
     /// Sets the single listener that runs if the client does not receive the complete response.
     public void whenCutOff(Runnable then) {
         whenCutOff = then;
@@ -200,12 +226,17 @@ public final class Call {
         if (!isOver) responder.send(message);
     }
 
+    /// Ends the charge for a stream's request, and has the transport read the next one.
     public void readNext() {
-        if (!isOver) responder.readNext();
+        if (isOver) return;
+        replaceCharge(null);
+        responder.readNext();
     }
 
-    /// Returns the request's memory to the transport, so that sends do not wait for the end of a long call.
+    /// Ends the charge for the request and returns its room to the transport, so that sends do not wait for the end
+    /// of a long call. A caller that keeps the request charges it again.
     public void releaseRequest() {
+        replaceCharge(null);
         responder.releaseRequest();
     }
 
@@ -244,6 +275,30 @@ public final class Call {
         hangUp();
         whenOver.forEach(Runnable::run);
         whenOver.clear();
-        notifyIfSettled();
+        settleIfIdle();
+    }
+
+    /// A step that keeps the call from settling until it has run or is cancelled.
+    private final class DueStep implements Runnable {
+        private Runnable step;
+        private boolean isEnded;
+
+        DueStep(Runnable step) {
+            this.step = step;
+            dueCount.incrementAndGet();
+        }
+
+        @Override
+        public void run() {
+            guard(step);
+            end();
+        }
+
+        void end() {
+            if (isEnded) return;
+            isEnded = true;
+            dueCount.decrementAndGet();
+            settleIfIdle();
+        }
     }
 }

@@ -124,7 +124,7 @@ public final class Sessions {
                 join(call.caller(), () -> ClientHeartbeats.of(call.caller().clientId(), wanted));
         if (streams.add(call)) call.whenOver(() -> onStreamEnded(call));
         var stream = session.attach(call, wanted);
-        registerAndAwaitGroup(session, call, result -> call.guard(() -> onRegistered(session, stream, result)));
+        registerAndAwaitGroup(session, call, result -> onRegistered(session, stream, result));
     }
 
     private void onStreamEnded(Call call) {
@@ -198,14 +198,11 @@ public final class Sessions {
         else {
             var session = join(
                     caller, () -> ClientHeartbeats.of(caller.clientId(), request.getClientType(), request.getGroup()));
-            register(
-                    session,
-                    caller,
-                    result -> call.guard(() -> {
-                        if (result.code() == ResponseCode.SUCCESS)
-                            session.latestStream().ifPresent(this::sendSettings);
-                        answer(call, BrokerRequests.isTransient(result) ? Statuses.OK : Statuses.of(result));
-                    }));
+            register(session, caller, call.awaiting(result -> {
+                if (result.code() == ResponseCode.SUCCESS)
+                    session.latestStream().ifPresent(this::sendSettings);
+                answer(call, BrokerRequests.isTransient(result) ? Statuses.OK : Statuses.of(result));
+            }));
         }
     }
 
@@ -235,7 +232,7 @@ public final class Sessions {
         if (awaitsGroup(session))
             registerAndAwaitGroup(session, call, result -> {
                 if (result.code() == ResponseCode.SUCCESS) then.run();
-                else call.guard(() -> call.reject(status(result)));
+                else call.reject(status(result));
             });
         else {
             if (isNew) register(session, caller, _ -> {});
@@ -282,16 +279,16 @@ public final class Sessions {
     /// For a receive call, the wait ends at the call's deadline. For a telemetry stream it has no limit, because
     /// some clients would not reopen a failed stream.
     private void registerAndAwaitGroup(Session session, Call call, Consumer<Result> then) {
-        register(session, call.caller(), result -> {
+        register(session, call.caller(), call.awaiting(result -> {
             if (!session.survives(result) || !awaitsGroup(session)) then.accept(result);
             else
-                lane.after(RETRY_NANOS, () -> {
+                call.after(RETRY_NANOS, () -> {
                     boolean isLate = !call.method().isStream() && call.leftNanos() < RETRY_NANOS;
                     if (isLate || call.isOver() || session.hasEnded())
                         then.accept(new Result.Unknown("the new group is not stored yet"));
                     else registerAndAwaitGroup(session, call, then);
                 });
-        });
+        }));
     }
 
     private boolean awaitsGroup(Session session) {

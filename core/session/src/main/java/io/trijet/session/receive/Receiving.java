@@ -129,18 +129,13 @@ public final class Receiving {
             call.reject(Code.TOO_MANY_REQUESTS, rejection.get());
             return;
         }
-        memory.reserve(bytes);
         call.releaseRequest();
+        call.chargeTo(memory, bytes);
         unsettled.put(call, call::hurry);
-        call.whenSettled(() -> settled(call, bytes));
+        call.whenSettled(() -> unsettled.remove(call));
         if (!mayWait) popOnce(receive);
         else if (receive.request().getAutoRenew()) longPoll(receive);
         else popAnywhere(receive);
-    }
-
-    private void settled(Call call, long bytes) {
-        unsettled.remove(call);
-        memory.release(bytes);
     }
 
     /// Ends the receives of a consumer that has shut down, so that no more messages are sent to it.

@@ -58,7 +58,7 @@ public record GrpcHealth(BooleanSupplier isReady) {
             next = call.after(CHECK_INTERVAL_NANOS, this::check);
         }
 
-        /// Cancels the timer, which would keep the call after the port has stopped counting it.
+        /// Cancels the timer, which would keep the call, which is not charged, after its stream has closed.
         void end() {
             next.cancel();
         }

@@ -12,6 +12,9 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /// Accounts for the heap of the gRPC calls in flight on all event loops, in the memory share `REQUESTS`. Thread-safe.
 ///
+/// The service charges the same account from the decoding of a call until its last step has run, so calls that were
+/// cancelled count here for as long as they take memory.
+///
 /// Sends and receives may use at most two thirds of the share, so that the broker has memory to serve them. Other
 /// calls, such as acknowledgements, and the calls of a connection that holds little memory, may use the whole share and
 /// a small reserve. In both cases a connection's calls are rejected once it holds more than is still free, so there is
@@ -98,9 +101,8 @@ final class CallMemory {
         return budget.limitBytes(MemoryShare.REQUESTS) / 9 * 2 / loopCount;
     }
 
-    /// Records the memory granted to a request body; `bytes` is negative for a release.
-    void addMessage(long bytes) {
-        add(bytes);
+    /// Records the room granted to a request body; `bytes` is negative for a release.
+    void countMessage(long bytes) {
         if (Math.abs(bytes) > GrpcConnection.WINDOW_BYTES) largeBytes.addAndGet(bytes);
     }
 

@@ -113,7 +113,6 @@ final class ConnectionLimits extends ChannelDuplexHandler {
     /// Adjusts the heap held by this connection's calls; `bytes` is negative for a release.
     void calls(long bytes) {
         callBytes += bytes;
-        loop.memory().add(bytes);
     }
 
     long callBytes() {

@@ -51,8 +51,10 @@ final class GrpcCall implements Responder {
     /// The estimated heap size of this call, including its headers.
     private int baseBytes = CALL_BYTES;
 
-    /// The bytes currently charged to `CallMemory` for this call.
+    /// The bytes that count against the connection for this call.
     private long heldBytes;
+    /// The part of those that the port charges to `CallMemory`. While the service has a request, it charges the call.
+    private long chargedBytes;
 
     private boolean isEnded;
     /// Whether the request holds memory of a `MessageBudget`. Written before the service gets the request, so the
@@ -144,11 +146,17 @@ final class GrpcCall implements Responder {
     }
 
     private void hold(long bytes) {
-        connection.limits().calls(bytes - heldBytes);
-        heldBytes = bytes;
+        hold(bytes, bytes);
     }
 
-    /// Charges additional heap to this call, for a small request body or the objects parsed from a request.
+    private void hold(long ofConnection, long charged) {
+        connection.limits().calls(ofConnection - heldBytes);
+        heldBytes = ofConnection;
+        if (charged != chargedBytes) connection.loop().memory().add(charged - chargedBytes);
+        chargedBytes = charged;
+    }
+
+    /// Charges additional heap to this call, for a small request body.
     void holdRequest(long bytes) {
         hold(heldBytes + bytes);
     }
@@ -172,17 +180,23 @@ final class GrpcCall implements Responder {
         // therefore gets a more generous limit; otherwise new calls would starve it.
         if (!method.isStream() && !isWithinBudget(otherCallsBytes() / 2)) return;
         hasClaim = reader.hasClaim();
-        holdRequest(RequestParser.objectBytes(method, bytes));
-        if (method != Method.RECEIVE_MESSAGE) service.request(bytes);
+        if (method != Method.RECEIVE_MESSAGE)
+            handOver(service, bytes, heldBytes + RequestParser.objectBytes(method, bytes));
         else {
             paused = () -> unlessEnded(() -> {
-                // From here on, the service charges the waiting receive to the memory for long polls.
-                hold(0);
                 paused = null;
-                service.request(bytes);
+                // A waiting receive is a long poll, which does not count against the connection's other calls.
+                handOver(service, bytes, 0);
             });
             connection.limits().whenRead(paused);
         }
+    }
+
+    /// Passes the request and its charge to the service. The request keeps its room in the `MessageBudget`.
+    private void handOver(CallListener service, byte[] request, long ofConnection) {
+        hold(ofConnection, 0);
+        reader.endCharge();
+        service.request(request);
     }
 
     void halfClosed() {
@@ -267,6 +281,7 @@ final class GrpcCall implements Responder {
     @Override
     public void releaseRequest() {
         if (hasClaim) unlessEnded(reader::close);
+        if (method != Method.RECEIVE_MESSAGE) unlessEnded(() -> hold(baseBytes));
     }
 
     private static int size(List<? extends MessageLite> parts) {

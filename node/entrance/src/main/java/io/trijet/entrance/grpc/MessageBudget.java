@@ -99,6 +99,7 @@ final class MessageBudget {
         private final long bytes;
         private final Runnable whenGranted;
         private boolean isGranted;
+        private boolean isCharged;
 
         private Claim(Share share, long bytes, Runnable whenGranted) {
             this.share = share;
@@ -114,7 +115,15 @@ final class MessageBudget {
             isGranted = true;
             share.heldBytes += bytes;
             usedBytes += bytes;
-            memory.addMessage(bytes);
+            isCharged = true;
+            memory.add(bytes);
+            memory.countMessage(bytes);
+        }
+
+        /// Ends the charge to the memory budget. The claim keeps its room here until it is released. Idempotent.
+        void endCharge() {
+            if (isCharged) memory.add(-bytes);
+            isCharged = false;
         }
 
         /// Releases the memory, or withdraws the claim if it is still waiting. Idempotent.
@@ -123,7 +132,8 @@ final class MessageBudget {
                 isGranted = false;
                 share.heldBytes -= bytes;
                 usedBytes -= bytes;
-                memory.addMessage(-bytes);
+                endCharge();
+                memory.countMessage(-bytes);
             } else if (share.claims.remove(this) && share.claims.isEmpty()) {
                 waiting.remove(share);
             }

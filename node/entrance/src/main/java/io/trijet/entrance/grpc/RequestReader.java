@@ -190,6 +190,11 @@ final class RequestReader {
         return state == State.BYTES ? connection.loop().nanos() - admittedNanos : 0;
     }
 
+    /// Stops charging the delivered request to the memory budget, because the service does so.
+    void endCharge() {
+        if (claim != null) claim.endCharge();
+    }
+
     boolean hasClaim() {
         return claim != null;
     }

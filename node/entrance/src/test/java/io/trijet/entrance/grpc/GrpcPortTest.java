@@ -31,6 +31,7 @@ import io.trijet.runtime.buffer.BufferPool;
 import io.trijet.runtime.metrics.ServerMetric;
 import io.trijet.session.call.Abort;
 import io.trijet.session.call.CallListener;
+import io.trijet.session.call.CallSizes;
 import io.trijet.session.call.Caller;
 import io.trijet.session.call.Method;
 import io.trijet.session.call.RequestParser;
@@ -50,6 +51,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -80,12 +82,26 @@ final class GrpcPortTest {
         whenOpened.accept(caller);
         Runnable ok = () -> method.reject(responder, Statuses.OK);
         return new CallListener() {
+            private final AtomicLong chargedBytes = new AtomicLong();
+
+            /// Charges the call as the real service does.
+            private void charge(long bytes) {
+                rig.memory.open(MemoryHolder.GRPC_CALLS).reserve(bytes - chargedBytes.getAndSet(bytes));
+            }
+
             @Override
             public void request(byte[] bytes) {
-                if (RequestParser.parse(method, bytes).isEmpty()) responder.abort(Abort.INVALID_ARGUMENT, "garbled");
+                var request = RequestParser.parse(method, bytes);
+                if (method == Method.SEND_MESSAGE && request.isPresent())
+                    charge(CallSizes.of(method, caller, bytes, request));
+                if (request.isEmpty()) responder.abort(Abort.INVALID_ARGUMENT, "garbled");
                 else if (method == Method.HEARTBEAT) ok.run();
                 else if (method == Method.TELEMETRY) arrived.add(responder::readNext);
-                else if (method == Method.SEND_MESSAGE) arrived.add(ok);
+                else if (method == Method.SEND_MESSAGE)
+                    arrived.add(() -> {
+                        charge(0);
+                        ok.run();
+                    });
                 else if (method == Method.WATCH) arrived.add(responder::releaseRequest);
                 else
                     arrived.add(() -> responder.finish(List.of(ReceiveMessageResponse.newBuilder()
@@ -100,6 +116,7 @@ final class GrpcPortTest {
 
             @Override
             public void cancel() {
+                charge(0);
                 if (method == Method.RECEIVE_MESSAGE) cutOff.incrementAndGet();
             }
         };
@@ -314,6 +331,32 @@ final class GrpcPortTest {
         var _ = GrpcStub.first(rig.connect(), request.build());
         arrived.take();
         assertThat(rig.memory.usedBytes(MemoryShare.REQUESTS)).isGreaterThan(10_000 * 40);
+    }
+
+    @Test
+    void a_request_that_the_service_has_is_charged_only_once() throws Exception {
+        var sent = send(rig.connect(), 1, LARGE).getFirst();
+        var answer = arrived.take();
+
+        assertThat(rig.memory.usedBytes(MemoryShare.REQUESTS)).isBetween((long) LARGE, LARGE + 2048L);
+        answer.run();
+        assertThat(sent.get()).isEqualTo(Code.OK);
+    }
+
+    @Test
+    void new_calls_do_not_reach_a_service_whose_cancelled_calls_fill_the_budget() throws Exception {
+        var ofService = rig.memory.open(MemoryHolder.GRPC_CALLS);
+        long bytes = rig.memory.limitBytes(MemoryShare.REQUESTS) + ofService.minimumBytes();
+        ofService.reserve(bytes);
+        var client = rig.connect();
+
+        assertThat(send(client, 1, 10).getFirst().get()).isEqualTo(Code.TOO_MANY_REQUESTS);
+        assertThat(arrived).isEmpty();
+
+        ofService.release(bytes);
+        var sent = send(client, 1, 10).getFirst();
+        answer(1);
+        assertThat(sent.get()).isEqualTo(Code.OK);
     }
 
     @Test
