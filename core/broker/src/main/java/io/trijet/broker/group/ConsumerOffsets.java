@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
+import io.trijet.protocol.Response;
 
 import io.trijet.broker.group.ProgressForwarder.OffsetKey;
 import io.trijet.dispatch.route.RequestRouter;
@@ -74,7 +75,7 @@ public final class ConsumerOffsets {
     /// Commits a consumer's offset, which is ignored while an operator's reset of the queue is pending. Returns the
     /// reason if the offset cannot be stored, and otherwise empty.
     public Optional<String> commit(String group, QueueKey queue, long queueOffset) {
-        var fault = machine.fault(group, List.of(queue));
+        var fault = machine.fault(group, List.of(queue)).map(Response::remark);
         if (fault.isPresent() || machine.commitOffset(group, queue, queueOffset)) return fault;
         var key = new OffsetKey(group, queue);
         if (answersWithoutLeader()) remember(key, queueOffset);

@@ -147,7 +147,8 @@ public final class ResetHandler implements Feature {
     private void propose(CatalogRequest.ResetOffset request, List<GroupOffset> targets, Exchange exchange) {
         var fault = machine.resetFault(
                 request.group(), targets.stream().map(GroupOffset::queue).toList());
-        if (exchange.rejectIfPresent(ResponseCode.SYSTEM_BUSY, fault)) return;
+        fault.ifPresent(exchange::answer);
+        if (fault.isPresent()) return;
         rejectOvertaken(request, exchange);
         searching.remove(exchange);
         boolean isProposed = changes.proposeIgnoringBudget(

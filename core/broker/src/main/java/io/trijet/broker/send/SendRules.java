@@ -212,7 +212,7 @@ public final class SendRules {
         var delay = Delay.of(send.properties(), facts.nowMillis());
         var fault = DelayRules.fault(delay, facts.delays(), facts.nowMillis());
         if (fault.isPresent())
-            return new Decision.Reject(ResponseCode.MESSAGE_ILLEGAL, fault.get(), RejectedSends.Reason.DELAYED);
+            return new Decision.Reject(ResponseCode.MESSAGE_ILLEGAL, fault.get().reason(), RejectedSends.Reason.DELAYED);
         if (delay.equals(Delay.NONE)) return accept;
         if (facts.tooNew() != null)
             return new Decision.Reject(ResponseCode.MESSAGE_ILLEGAL, facts.tooNew(), RejectedSends.Reason.DELAYED);

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.timer;
+import io.trijet.shard.request.Completion;
+import io.trijet.shard.append.Write;
 
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.CachedReads;
@@ -86,13 +88,13 @@ public final class RecallHandler implements Feature {
     /// Searches the key index in steps, and then cancels the message in one task.
     private void recallIndexed(Request.RecallMessage request, Exchange exchange) {
         var handle = RecallHandle.decode(request.recallHandle());
-        if (exchange.rejectIfPresent(ResponseCode.ILLEGAL_OPERATION, fault(request, handle))) return;
+        if (isRejected(request, handle, exchange)) return;
         var key = MessageKeys.indexed(Names.TIMER_TOPIC, handle.orElseThrow().uniqueKey());
         long searchedUntil = keys.position();
         var search = keys.search(key, MAX_HITS, 0, Long.MAX_VALUE, 0);
         searchLog(search, exchange.steps(), () -> {
             // The message may have become due, or have been copied, since the search began.
-            if (exchange.rejectIfPresent(ResponseCode.ILLEGAL_OPERATION, fault(request, handle))) return;
+            if (isRejected(request, handle, exchange)) return;
             var hits = new LinkedHashSet<>(search.found());
             if (keys.position() > searchedUntil)
                 hits.addAll(CachedReads.attempt(() -> keys.queryFrom(key, MAX_HITS, searchedUntil)));
@@ -107,17 +109,26 @@ public final class RecallHandler implements Feature {
         });
     }
 
-    private Optional<String> fault(Request.RecallMessage request, Optional<RecallHandle> handle) {
-        if (handle.isEmpty()) return Optional.of("the recall handle is invalid");
-        if (!handle.get().topic().equals(request.topic()))
-            return Optional.of(
-                    "the recall handle belongs to topic " + handle.get().topic());
-        if (!handle.get().brokerName().equals(context.name()))
-            return Optional.of(
-                    "the recall handle belongs to broker " + handle.get().brokerName());
-        if (handle.get().dueMillis() <= timers.clock().wallMillis())
-            return Optional.of("too late to recall: the message is being delivered");
+    private boolean isRejected(Request.RecallMessage request, Optional<RecallHandle> handle, Exchange exchange) {
+        var rejection = rejection(request, handle);
+        rejection.ifPresent(exchange::answer);
+        return rejection.isPresent();
+    }
+
+    private Optional<Response> rejection(Request.RecallMessage request, Optional<RecallHandle> decoded) {
+        if (decoded.isEmpty()) return illegal("the recall handle is invalid");
+        var handle = decoded.get();
+        if (!handle.topic().equals(request.topic()))
+            return illegal("the recall handle belongs to topic " + handle.topic());
+        if (!handle.brokerName().equals(context.name()))
+            return illegal("the recall handle belongs to broker " + handle.brokerName());
+        if (handle.dueMillis() <= timers.clock().wallMillis())
+            return illegal("too late to recall: the message is being delivered");
         return Optional.empty();
+    }
+
+    private static Optional<Response> illegal(String why) {
+        return Optional.of(Response.reject(ResponseCode.ILLEGAL_OPERATION, why));
     }
 
     /// Cancels every pending copy of the message, because a producer that received no response may have sent it
@@ -130,7 +141,7 @@ public final class RecallHandler implements Feature {
                         ResponseCode.SERVICE_NOT_AVAILABLE, "the message is being recalled or copied: try again");
                 return;
             }
-            if (writer.awaitsSlave(timers.index().takenCount())
+            if (!writer.mayTakeTimers(timers.index().takenCount())
                     && copies.stream().anyMatch(Copy::isWaiting)) {
                 exchange.reject(
                         ResponseCode.SERVICE_NOT_AVAILABLE,
@@ -180,8 +191,7 @@ public final class RecallHandler implements Feature {
 
     /// Appends a recall record for each copy, and responds once the last is committed, which implies that all are.
     private void recall(List<Copy> copies, RecallHandle handle, Exchange exchange) {
-        AppendListener waiter = outcome -> exchange.endCommitted(
-                outcome, "leadership was lost while a message was being recalled", () -> answer(handle, exchange));
+        var waiter = new Completion(Write.TIMER_END, exchange, () -> answer(handle, exchange));
         for (int i = 0; i < copies.size(); i++) {
             var copy = copies.get(i);
             var note = WaitingMessage.recalled(copy.message, copy.timer.position());

@@ -1,5 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.timer;
+import io.trijet.shard.leader.ShardLeadership;
+import io.trijet.environment.Scope;
+import io.trijet.environment.Job.Next;
+import io.trijet.environment.Job;
 
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.CachedReads;
@@ -55,7 +59,7 @@ public final class TimerDelivery implements Feature {
 
     private final ShardContext context;
     private final Timers timers;
-    private final Log log;
+    private final ShardLeadership leadership;
     private final SummedGauges gauges;
     private final TimerWriter writer;
     private final TimerRoller roller;
@@ -65,14 +69,13 @@ public final class TimerDelivery implements Feature {
     /// The timers that were taken from the index, and whose messages are not appended yet.
     private final ArrayDeque<TimerKey> due = new ArrayDeque<>();
 
-    private Lane.@Nullable Timer alarm;
-    private boolean isLeading;
+    private final Job delivering;
+
+    /// The lifetime of the deliveries in flight. It ends with the term, or when the index is rebuilt.
+    private Scope deliveries;
+
     private long leadershipNanos;
-    /// An epoch that invalidates older callbacks. It is incremented whenever all deliveries in flight are abandoned
-    /// and their timers returned to the index.
-    private long leadership;
-    private boolean isWoken;
-    private boolean isWorking;
+
     /// The current delay between retries while due messages cannot be appended. It doubles with each retry, and is
     /// reset when a message is delivered or none is due.
     private long backoffMillis = SHORTEST_WAIT_MILLIS;
@@ -86,11 +89,13 @@ public final class TimerDelivery implements Feature {
             BooleanSupplier isCatalogCurrent) {
         this.context = context;
         this.timers = timers;
-        this.log = log.log();
+        leadership = log.leadership();
         this.gauges = gauges;
         this.traffic = traffic;
         this.isCatalogCurrent = isCatalogCurrent;
-        writer = new TimerWriter(log, this::wake, context.tuning());
+        deliveries = Scope.closedOn(context.lane());
+        delivering = Job.inEach(() -> deliveries, "delayed messages that are due", ReadPriority.CLIENT, this::step);
+        writer = new TimerWriter(log, delivering::wake, context.tuning());
         roller = new TimerRoller(context, log, timers.index(), writer);
     }
 
@@ -103,64 +108,36 @@ public final class TimerDelivery implements Feature {
     /// Called for each newly indexed message. Checks for due messages if it belongs to the timer topic, or if
     /// delivery was waiting for earlier appends to commit.
     public void arrived(QueueKey queue, long queueOffset, int tagHash) {
-        if (isLeading && (writer.isFull() || WaitingMessage.isTopic(queue.topic()))) wake();
+        if (deliveries.isOpen() && (writer.isFull() || WaitingMessage.isTopic(queue.topic()))) delivering.wake();
     }
 
     @Override
-    public void leadership(Leadership leadership) {
-        isLeading = leadership instanceof Leadership.Leading;
+    public void leadership(Leadership changed) {
         leadershipNanos = context.clock().nanos();
-        forget();
-        if (isLeading) wake();
+        restart();
     }
 
     @Override
     public void rebuilt() {
-        forget();
+        restart();
     }
 
-    /// Abandons the deliveries in flight, and marks their timers as pending again. Any delivery record that
-    /// survives in the log completes its timer when it is indexed.
-    private void forget() {
-        leadership++;
+    /// Abandons the deliveries in flight, marks their timers as pending again, and starts anew if this node leads. Any
+    /// delivery record that survives in the log completes its timer when it is indexed.
+    private void restart() {
+        deliveries.close();
         due.clear();
         timers.index().release();
         roller.forget();
         backoffMillis = SHORTEST_WAIT_MILLIS;
+        deliveries = Scope.on(leadership.termScope());
+        delivering.wake();
     }
 
-    /// Schedules delivery for the end of the current event loop iteration, when all newly committed records are
-    /// indexed.
-    private void wake() {
-        if (isWoken || isWorking) return;
-        isWoken = true;
-        context.lane().defer(() -> {
-            isWoken = false;
-            if (!isWorking) work();
-        });
-    }
-
-    private void work() {
-        isWorking = false;
-        if (!isLeading || !log.isOpen()) return;
-        if (alarm != null) alarm.cancel();
-        alarm = null;
-        if (awaitsCatalog()) {
-            waitFor(CATALOG_CHECK_MILLIS);
-            return;
-        }
-        if (!writer.isReady() || writer.awaitsSlave(timers.index().takenCount())) {
-            waitLonger();
-            return;
-        }
-        try {
-            deliver();
-        } catch (ColdReadException cold) {
-            isWorking = true;
-            cold.load(context.lane(), ReadPriority.CLIENT, this::work);
-        } catch (IOException e) {
-            throw new UncheckedIOException("delayed messages that are due", e);
-        }
+    private Next step() throws IOException, ColdReadException {
+        if (awaitsCatalog()) return waitFor(CATALOG_CHECK_MILLIS);
+        if (!writer.isReady() || !writer.mayTakeTimers(timers.index().takenCount())) return waitLonger();
+        return writer.isFull() ? Next.DONE : deliver();
     }
 
     /// Returns true while a new leader may have missed a change of a topic's queues, and so could deliver to a
@@ -171,8 +148,7 @@ public final class TimerDelivery implements Feature {
                 && !isCatalogCurrent.getAsBoolean();
     }
 
-    private void deliver() throws IOException, ColdReadException {
-        if (writer.isFull()) return;
+    private Next deliver() throws IOException, ColdReadException {
         long now = timers.clock().wallMillis();
         boolean isResumed = !due.isEmpty();
         if (!isResumed) due.addAll(CachedReads.attempt(() -> timers.index().take(now, context.tuned(STEP_COUNT))));
@@ -180,18 +156,13 @@ public final class TimerDelivery implements Feature {
             // Since the last step, the roller's scan may have passed these timers.
             due.forEach(isResumed ? roller::giveBack : timers.index()::release);
             due.clear();
-            waitLonger();
-            return;
+            return waitLonger();
         }
         var next = nextDueMillis();
-        if (next.isEmpty() || writer.isFull()) return;
-        if (next.getAsLong() <= now) {
-            isWorking = true;
-            context.lane().yieldThen(this::work);
-        } else {
-            backoffMillis = SHORTEST_WAIT_MILLIS;
-            waitFor(Math.min(next.getAsLong() - now, LONGEST_WAIT_MILLIS));
-        }
+        if (next.isEmpty() || writer.isFull()) return Next.DONE;
+        if (next.getAsLong() <= now) return Next.MORE;
+        backoffMillis = SHORTEST_WAIT_MILLIS;
+        return waitFor(Math.min(next.getAsLong() - now, LONGEST_WAIT_MILLIS));
     }
 
     private OptionalLong nextDueMillis() {
@@ -224,21 +195,20 @@ public final class TimerDelivery implements Feature {
     /// Postpones the delivery of a corrupt message, so that other messages need not wait for its repair.
     private void postpone(TimerKey timer) {
         logger.error("a message that is due cannot be read: position={} broker={}", timer.position(), context.name());
-        long of = leadership;
-        context.after(REPAIR_NANOS, () -> {
-            if (of != leadership) return;
+        deliveries.at(context.clock().nanos() + REPAIR_NANOS, () -> {
             roller.giveBack(timer);
-            wake();
+            delivering.wake();
         });
     }
 
-    private void waitLonger() {
-        waitFor(backoffMillis);
+    private Next waitLonger() {
+        var next = waitFor(backoffMillis);
         backoffMillis = Math.min(2 * backoffMillis, LONGEST_WAIT_MILLIS);
+        return next;
     }
 
-    private void waitFor(long millis) {
-        alarm = context.after(Duration.ofMillis(millis).toNanos(), this::work);
+    private Next waitFor(long millis) {
+        return new Next.At(context.clock().nanos() + Duration.ofMillis(millis).toNanos());
     }
 
     /// Updates the gauges. Only the leader reports pending messages, so that each is counted once.
@@ -250,6 +220,7 @@ public final class TimerDelivery implements Feature {
         }
         long now = timers.clock().wallMillis();
         var next = nextDueMillis();
+        boolean isLeading = deliveries.isOpen();
         boolean isLate = isLeading && next.isPresent() && next.getAsLong() > 0 && next.getAsLong() < now;
         set(BrokerMetric.DELAYED_PENDING, isLeading ? timers.index().pendingCount() : 0);
         set(

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.timer;
+import java.util.Objects;
+import io.trijet.environment.Job.Next;
+import io.trijet.environment.Job;
 
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.CachedReads;
@@ -29,21 +32,22 @@ final class TimerRoller {
     private static final long PAUSE_NANOS = Duration.ofMillis(10).toNanos();
 
     private final ShardContext context;
-    private final Log log;
     private final DelayedSpace space;
     private final TimerIndex index;
     private final TimerWriter writer;
     private final ArrayDeque<TimerKey> found = new ArrayDeque<>();
+    private final Job copying;
     private @Nullable TimerScan scan;
     private long limit;
     private long clearBelow;
 
     TimerRoller(ShardContext context, TimerLog log, TimerIndex index, TimerWriter writer) {
         this.context = context;
-        this.log = log.log();
         space = log.space();
         this.index = index;
         this.writer = writer;
+        copying = Job.inEach(log.leadership()::termScope, "copying delayed messages", ReadPriority.BACKGROUND, this::step)
+                .readingAhead(() -> context.tuned(READ_AHEAD_BYTES));
     }
 
     /// Discards all progress. Called when leadership changes or the log is truncated.
@@ -63,45 +67,32 @@ final class TimerRoller {
     /// scan that copies such messages to the end of the log, so that a later call returns true.
     boolean isClearBelow(long position) {
         if (position <= clearBelow || index.pendingCount() == 0) return true;
-        if (scan == null) begin(position);
+        if (!copying.isActive()) begin(position);
         return false;
     }
 
     private void begin(long position) {
         limit = space.copyBelow(position);
-        var begun = index.below(limit);
-        scan = begun;
-        context.lane().yieldThen(() -> continueScan(begun));
+        scan = index.below(limit);
+        found.clear();
+        copying.wake();
     }
 
-    private void continueScan(TimerScan begun) {
-        if (scan != begun || !log.isOpen()) return;
-        if (writer.awaitsSlave(index.takenCount())) {
-            context.after(PAUSE_NANOS, () -> continueScan(begun));
-            return;
+    private Next step() throws IOException, ColdReadException {
+        var from = Objects.requireNonNull(scan);
+        if (!writer.mayTakeTimers(index.takenCount())) return pause();
+        // Until all earlier terms are indexed, messages that were copied in them may still appear pending.
+        if (writer.isReady() && copySome(from)) {
+            if (!from.isOver() && !writer.isFull()) return Next.MORE;
+            if (!from.isOver() || !found.isEmpty() || index.hasTakenBelow(limit)) return pause();
+            clearBelow = limit;
         }
-        try {
-            // Until all earlier terms are indexed, messages that were copied in them may still appear
-            // pending.
-            boolean isStuck = !writer.isReady() || !copySome(begun);
-            if (isStuck) forgetScan();
-            else if (!begun.isOver() && !writer.isFull()) context.lane().yieldThen(() -> continueScan(begun));
-            else if (begun.isOver() && found.isEmpty() && !index.hasTakenBelow(limit)) clear();
-            else context.after(PAUSE_NANOS, () -> continueScan(begun));
-        } catch (ColdReadException cold) {
-            cold.load(
-                    context.lane(),
-                    ReadPriority.BACKGROUND,
-                    context.tuned(READ_AHEAD_BYTES),
-                    () -> continueScan(begun));
-        } catch (IOException e) {
-            throw new UncheckedIOException("delayed messages below " + limit, e);
-        }
-    }
-
-    private void clear() {
-        clearBelow = limit;
         forgetScan();
+        return Next.DONE;
+    }
+
+    private Next pause() {
+        return new Next.At(context.clock().nanos() + PAUSE_NANOS);
     }
 
     private boolean copySome(TimerScan from) throws IOException, ColdReadException {
@@ -114,6 +105,7 @@ final class TimerRoller {
 
     /// Abandons the current scan. The next retention check starts a new one if needed.
     private void forgetScan() {
+        copying.cancel();
         scan = null;
         found.clear();
     }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.timer;
+import io.trijet.shard.append.Write;
 
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
@@ -54,11 +55,10 @@ final class TimerWriter {
         return count >= maxCount || bytes >= maxBytes;
     }
 
-    /// Returns true if no more timers may be taken until a slave confirms some of the `takenCount` earlier
-    /// ones. Each takes heap until then. `isFull` does not bound them, because an append without a slave
-    /// completes at once.
-    boolean awaitsSlave(int takenCount) {
-        return takenCount >= maxCount && log.leadership().lacksReplica();
+    /// Returns false if no more timers may be taken until a slave confirms some of the `takenCount` earlier ones. Each
+    /// takes heap until then. `isFull` does not bound them, because an append without a slave completes at once.
+    boolean mayTakeTimers(int takenCount) {
+        return log.leadership().admits(Write.TIMER_END, takenCount < maxCount);
     }
 
     /// Reads a delayed message. Returns empty if the log no longer has it, or if it is corrupt and awaits repair.
@@ -70,13 +70,10 @@ final class TimerWriter {
 
     /// Reads the message of the first timer. If it is cold, the exception covers up to `maxLoads` of the timers.
     Optional<StoredMessage> readFirst(ArrayDeque<TimerKey> timers, int maxLoads) throws ColdReadException {
-        try {
-            return CachedReads.attempt(() -> read(timers.element().position()));
-        } catch (ColdReadException cold) {
-            throw cold.including(
-                    timers.stream().limit(maxLoads).skip(1),
-                    next -> log.finder().touch(next.position() - RecordLayout.HEADER_BYTES));
-        }
+        return CachedReads.attemptAhead(
+                () -> read(timers.element().position()),
+                () -> timers.stream().limit(maxLoads).skip(1),
+                next -> log.finder().touch(next.position() - RecordLayout.HEADER_BYTES));
     }
 
     /// Returns the message to append when a delayed message is due: the real message, or a cancellation marker if

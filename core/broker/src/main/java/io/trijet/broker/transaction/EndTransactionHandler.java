@@ -1,5 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.transaction;
+import io.trijet.shard.request.Completion;
+import io.trijet.shard.append.Write;
+import io.trijet.environment.Job.Next;
+import io.trijet.environment.Job;
 
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.CachedReads;
@@ -54,9 +58,14 @@ final class EndTransactionHandler implements Feature {
     private final ArrayDeque<Decision> waiting = new ArrayDeque<>();
     /// The number of waiting decisions for each half message, keyed by its position.
     private final Map<Long, Integer> waitingCounts = new HashMap<>();
-    private boolean isPosted;
+    private final Job deciding;
+
+    /// Whether the last step ended because the first waiting decision found no append capacity.
     private boolean isBusy;
-    private boolean isLoading;
+
+    /// Whether the current step has found the half message of the first waiting decision to be cold.
+    private boolean isCold;
+
     /// The total size of the half messages read so far. A rollback appends little, but reads the whole message.
     private long readBytes;
 
@@ -67,6 +76,7 @@ final class EndTransactionHandler implements Feature {
         this.decisions = decisions;
         pending = parts.pending();
         leadership = parts.leadership();
+        deciding = Job.inEach(leadership::termScope, "deciding transactions", ReadPriority.CLIENT, this::decideSome);
         pending.whenFed(this::scheduleStep);
     }
 
@@ -127,7 +137,7 @@ final class EndTransactionHandler implements Feature {
                     ResponseCode.SYSTEM_BUSY, maxWaiting + " decisions are pending; the producer will be checked back");
         } else {
             waiting.addLast(counted(new Decision(request, position, exchange)));
-            if (waiting.size() == 1) decideSome();
+            if (waiting.size() == 1) deciding.run();
         }
     }
 
@@ -137,29 +147,26 @@ final class EndTransactionHandler implements Feature {
     }
 
     private void scheduleStep() {
-        if (waiting.isEmpty() || isPosted) return;
-        isPosted = true;
-        context.lane().yieldThen(() -> {
-            isPosted = false;
-            decideSome();
-        });
+        if (!waiting.isEmpty()) deciding.wake();
     }
 
     /// Applies a bounded number of waiting decisions. A decision that arrives before its half message is indexed
     /// keeps waiting.
-    private void decideSome() {
+    private Next decideSome() throws ColdReadException {
         isBusy = false;
+        isCold = false;
         long stepEnd = readBytes + context.tuned(STEP_BYTES);
         for (int i = 0; i < context.tuned(STEP) && readBytes < stepEnd && isNextReady(); i++) {
             var decision = takeFirst();
             decision.exchange.guard(() -> decide(decision));
         }
-        if (isNextReady()) scheduleStep();
+        if (isCold) loadAhead();
+        return isCold || isNextReady() ? Next.MORE : Next.DONE;
     }
 
     private boolean isNextReady() {
         var next = waiting.peekFirst();
-        return next != null && !isBusy && !isLoading && decisions.isReady() && next.halfPosition < pending.position();
+        return next != null && !isBusy && !isCold && decisions.isReady() && next.halfPosition < pending.position();
     }
 
     private void decide(Decision decision) {
@@ -170,35 +177,33 @@ final class EndTransactionHandler implements Feature {
             else decision.exchange.answer(Response.ok());
             return;
         }
-        try {
-            decide(
-                    decision,
-                    CachedReads.attempt(() -> parts.finder().find(decision.request, decision.exchange.request())));
-        } catch (ColdReadException cold) {
-            awaitLoad(decision, cold);
-        }
+        var found = CachedReads.ifCached(() -> find(decision));
+        isCold = found.isEmpty();
+        if (isCold) waiting.addFirst(counted(decision));
+        else decide(decision, found.orElseThrow());
+    }
+
+    private Found find(Decision decision) {
+        return parts.finder().find(decision.request, decision.exchange.request());
     }
 
     /// Responds to a repeated decision once the first one is committed. A one-way request gets no response, so it
     /// takes no append capacity.
     private void awaitFirstDecision(Exchange exchange) {
         if (exchange.request().isOneWay() || !parts.writer().tryWhenSafe(outcome -> stored(exchange, outcome)))
-            exchange.rejectUncommitted();
+            exchange.answer(Write.UNCOMMITTED);
     }
 
-    /// Loads the half messages of this decision and of the next ones. All of them wait, so that none overtakes
-    /// another.
-    private void awaitLoad(Decision decision, ColdReadException cold) {
-        var next = waiting.stream()
-                .limit(context.tuned(STEP) - 1L)
-                .filter(later -> pending.undecided(later.halfPosition) != null);
-        var all = cold.including(next, later -> parts.finder().touch(later.request));
-        waiting.addFirst(counted(decision));
-        isLoading = true;
-        all.load(context.lane(), ReadPriority.CLIENT, () -> {
-            isLoading = false;
-            if (decisions.isOpen()) decideSome();
-        });
+    /// Makes the job load the half messages of the first decision and of the next ones. All of them wait, so that
+    /// none overtakes another.
+    private void loadAhead() throws ColdReadException {
+        var _ = CachedReads.attemptAhead(
+                () -> find(waiting.getFirst()),
+                () -> waiting.stream()
+                        .limit(context.tuned(STEP))
+                        .skip(1)
+                        .filter(later -> pending.undecided(later.halfPosition) != null),
+                later -> parts.finder().touch(later.request));
     }
 
     private void decide(Decision decision, Found found) {
@@ -208,9 +213,8 @@ final class EndTransactionHandler implements Feature {
             case Found.Message(var bytes) -> {
                 readBytes += bytes.byteSize();
                 var half = MessageCodec.decode(bytes, 0);
-                var fault = HalfMessages.fault(decision.request, half);
-                if (fault == null) decide(decision, half);
-                else reject(decision.exchange, Response.reject(ResponseCode.SYSTEM_ERROR, fault));
+                HalfMessages.rejection(decision.request, half)
+                        .ifPresentOrElse(error -> reject(decision.exchange, error), () -> decide(decision, half));
             }
         }
     }
@@ -229,11 +233,7 @@ final class EndTransactionHandler implements Feature {
     /// retried on the next leader. That would be unsafe in other modes, where the next leader may have a different
     /// half message at the same position.
     private void stored(Exchange exchange, AppendOutcome outcome) {
-        if (outcome == AppendOutcome.UNKNOWN && context.config().electsLeaders()) exchange.reroute();
-        else
-            exchange.endCommitted(
-                    outcome,
-                    "leadership was lost while a transaction was being decided",
-                    () -> exchange.answer(Response.ok()));
+        if (outcome.isUnknown() && context.config().electsLeaders()) exchange.reroute();
+        else new Completion(Write.TRANSACTION_END, exchange, () -> exchange.answer(Response.ok())).reported(outcome);
     }
 }

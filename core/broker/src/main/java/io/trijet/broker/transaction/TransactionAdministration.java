@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.transaction;
+import io.trijet.shard.append.Write;
 
 import io.trijet.broker.transaction.TransactionLists.Lookup;
 import io.trijet.cluster.activity.NodeEvents;
@@ -104,7 +105,7 @@ record TransactionAdministration(
     }
 
     private static void stored(AppendOutcome outcome, Exchange exchange) {
-        if (outcome == AppendOutcome.SAFE) exchange.answer(Response.ok());
+        if (Write.TRANSACTION_END.succeeded(outcome)) exchange.answer(Response.ok());
         else exchange.reject(ResponseCode.SERVICE_NOT_AVAILABLE, "the decision may or may not be stored: try again");
     }
 

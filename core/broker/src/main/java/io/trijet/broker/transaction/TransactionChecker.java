@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.transaction;
+import io.trijet.environment.Job.Next;
+import io.trijet.environment.Job;
 
 import io.trijet.broker.group.ClientOutbox;
 import io.trijet.broker.group.ProducerRoster;
@@ -60,9 +62,9 @@ final class TransactionChecker implements Feature {
     private final ArrayDeque<PendingTransaction> due = new ArrayDeque<>();
 
     private Iterator<PendingTransaction> left = Collections.emptyIterator();
-    /// Whether the round has used up this second's reads. It continues where it stopped, because starting again
-    /// would let the oldest transactions starve the others.
-    private boolean isPaused;
+    /// Runs a round until it ends, or has used up this second's reads. It then continues where it stopped, because
+    /// starting again would let the oldest transactions starve the others.
+    private final Job checking;
 
     private int readCount;
     private long readBytes;
@@ -87,18 +89,19 @@ final class TransactionChecker implements Feature {
         this.gauges = gauges;
         this.decisions = decisions;
         this.ends = ends;
+        checking = Job.inEach(decisions::termScope, "checking transactions", ReadPriority.CLIENT, this::continueRound);
     }
 
     @Override
     public void everySecond() {
         boolean isReady = decisions.isReady();
         gauges.set(BrokerMetric.TRANSACTIONS_PENDING, context.number(), isReady ? pending.count() : 0);
-        if (!isPaused && (!isReady || isInRound())) return;
-        isPaused = false;
+        if (!isReady) endRound();
+        if (!isReady || checking.isActive()) return;
         if (!isInRound()) left = pending.all().iterator();
         readCount = 0;
         readBytes = 0;
-        continueRound();
+        checking.run();
     }
 
     private boolean isInRound() {
@@ -107,19 +110,10 @@ final class TransactionChecker implements Feature {
 
     /// Checks the next batch of due transactions. Ends the round, and sends no checks, if the updated check counts
     /// cannot be appended to the log.
-    private void continueRound() {
-        if (!decisions.isOpen() || !decisions.isReady() || ends.isOverloaded()) {
-            endRound();
-            return;
-        }
-        if (due.isEmpty()) findDue();
-        var checks = new ArrayList<Check>();
-        var cold = prepareChecks(checks);
-        if (!sendChecks(checks)) endRound();
-        else if (readCount >= context.tuned(ROUND_READ) || readBytes >= context.tuned(ROUND_READ_BYTES))
-            isPaused = true;
-        else if (cold.isPresent()) cold.get().load(context.lane(), ReadPriority.CLIENT, this::continueRound);
-        else if (isInRound()) context.lane().yieldThen(this::continueRound);
+    private Next continueRound() throws ColdReadException {
+        if (!decisions.isReady() || ends.isOverloaded() || !sendChecks(prepareChecks())) endRound();
+        boolean hasReadsLeft = readCount < context.tuned(ROUND_READ) && readBytes < context.tuned(ROUND_READ_BYTES);
+        return isInRound() && hasReadsLeft ? Next.MORE : Next.DONE;
     }
 
     private void endRound() {
@@ -141,26 +135,32 @@ final class TransactionChecker implements Feature {
         return Optional.of(transaction);
     }
 
-    /// Adds the checks of the due transactions to `checks`, up to the first cold half message. Returns what must
-    /// then be loaded.
-    private Optional<ColdReadException> prepareChecks(List<Check> checks) {
+    /// Returns the checks of the next due transactions. They end before a cold half message, unless that comes first.
+    private List<Check> prepareChecks() throws ColdReadException {
+        if (due.isEmpty()) findDue();
+        var checks = new ArrayList<Check>();
         long endBytes = readBytes + context.tuned(STEP_READ_BYTES);
-        try {
-            while (!due.isEmpty() && readBytes < endBytes) {
-                var transaction = ifDue(due.element());
-                if (transaction.isPresent()) prepareCheck(transaction.get()).ifPresent(checks::add);
-                due.remove();
-            }
-            return Optional.empty();
-        } catch (ColdReadException cold) {
-            return Optional.of(cold.including(
-                    due.stream().skip(1),
-                    next -> ifDue(next).map(decisions::touch).orElse(0L)));
+        for (; !due.isEmpty() && readBytes < endBytes; due.remove()) {
+            var transaction = ifDue(due.element()).orElse(null);
+            if (transaction == null) continue;
+            var read = checks.isEmpty()
+                    ? Optional.of(readFirst(transaction))
+                    : CachedReads.ifCached(() -> decisions.read(transaction));
+            if (read.isEmpty()) break;
+            prepareCheck(transaction, read.get()).ifPresent(checks::add);
         }
+        return checks;
     }
 
-    private Optional<Check> prepareCheck(PendingTransaction transaction) throws ColdReadException {
-        var half = CachedReads.attempt(() -> decisions.read(transaction));
+    /// Reads the first due half message. If it is cold, the exception covers the other due ones too.
+    private Optional<StoredMessage> readFirst(PendingTransaction transaction) throws ColdReadException {
+        return CachedReads.attemptAhead(
+                () -> decisions.read(transaction),
+                () -> due.stream().skip(1),
+                next -> ifDue(next).map(decisions::touch).orElse(0L));
+    }
+
+    private Optional<Check> prepareCheck(PendingTransaction transaction, Optional<StoredMessage> half) {
         readCount++;
         readBytes += half.map(StoredMessage::storedBytes).orElse(0);
         if (half.filter(HalfMessages::isVerdict).isEmpty()) return checkOrGiveUp(transaction, half);

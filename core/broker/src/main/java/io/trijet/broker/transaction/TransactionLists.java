@@ -78,22 +78,16 @@ record TransactionLists(ShardContext context, Transactions.Parts parts, Transact
 
     /// Reads the first entry of a page. If it is cold, the exception covers the following ones too.
     private Lookup readFirst(Stage stage, long index) throws ColdReadException {
-        try {
-            return CachedReads.attempt(() -> read(stage, index));
-        } catch (ColdReadException cold) {
-            var page = Stream.iterate(index, next -> next < end(stage), next -> firstFrom(stage, next + 1));
-            throw cold.including(
-                    page.limit(PARALLEL_LOADS).skip(1),
-                    next -> read(stage, next) instanceof Lookup.Present(var message) ? message.storedBytes() : 0);
-        }
+        return CachedReads.attemptAhead(
+                () -> read(stage, index),
+                () -> Stream.iterate(index, next -> next < end(stage), next -> firstFrom(stage, next + 1))
+                        .limit(PARALLEL_LOADS)
+                        .skip(1),
+                next -> read(stage, next) instanceof Lookup.Present(var message) ? message.storedBytes() : 0);
     }
 
     private Optional<Lookup> readIfCached(Stage stage, long index) {
-        try {
-            return Optional.of(CachedReads.attempt(() -> read(stage, index)));
-        } catch (ColdReadException _) {
-            return Optional.empty();
-        }
+        return CachedReads.ifCached(() -> read(stage, index));
     }
 
     private long firstFrom(Stage stage, long index) {

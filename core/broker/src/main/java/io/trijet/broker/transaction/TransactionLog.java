@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.transaction;
+import io.trijet.environment.Scope;
 
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.Clock;
@@ -63,9 +64,9 @@ final class TransactionLog {
         return parts.leadership().isHere() && pending.position() >= knownFrom;
     }
 
-    /// Returns false once the shard is closed, after which nothing may be read.
-    boolean isOpen() {
-        return parts.log().isOpen();
+    /// Returns the scope of the current leadership.
+    Scope termScope() {
+        return parts.leadership().termScope();
     }
 
     /// Reads a transaction's half message. Returns empty if it is corrupt; it may be repaired later.
@@ -92,8 +93,7 @@ final class TransactionLog {
         // No consumer can read the message unless its topic is recreated. The drop record may use up the
         // remaining append capacity.
         if (topic == null) parts.state().drop(Drop.of(Drop.ANY, draft.topic(), DropReason.DELETION, 1));
-        writer.append(new QueueKey(draft.topic(), draft.queueId()), List.of(draft), bytes, waiter);
-        pending.decided(MessageWriter.position(half.physicalOffset()));
+        appendDecision(MessageWriter.position(half.physicalOffset()), draft, bytes, waiter);
         parts.traffic().in(draft.topic(), 1, bytes);
         meter.add(BrokerMetric.TRANSACTIONS_COMMITTED, 1);
         return null;
@@ -123,8 +123,7 @@ final class TransactionLog {
         // In this order, a leader change between the two records counts the transaction twice instead of never.
         var topic = half.map(HalfMessages::realTopic).orElse(transaction.topic());
         parts.state().drop(Drop.of("", topic, DropReason.TRANSACTION_GIVEN_UP, 1));
-        writer.append(new QueueKey(draft.topic(), draft.queueId()), List.of(draft), bytes, AppendListener.NOBODY);
-        pending.decided(transaction.position());
+        appendDecision(transaction.position(), draft, bytes, AppendListener.NOBODY);
         if (half.isEmpty()) logger.error("discarding a corrupt half message: position={}", transaction.position());
         meter.add(BrokerMetric.TRANSACTIONS_UNDECIDED, 1);
     }
@@ -143,24 +142,28 @@ final class TransactionLog {
     boolean countChecks(List<PendingTransaction> asked) {
         var positions = asked.stream().mapToLong(PendingTransaction::position).toArray();
         var record = HalfMessages.checks(positions, clock.wallMillis(), host);
-        if (append(record, writer::rejectionWithReserve, AppendListener.NOBODY) != null) return false;
+        int bytes = (int) writer.payloadBytes(List.of(record));
+        if (writer.rejectionWithReserve(bytes) != null) return false;
+        append(record, bytes, AppendListener.NOBODY);
         asked.forEach(pending::checkSent);
         meter.add(BrokerMetric.TRANSACTION_CHECKS, asked.size());
         return true;
     }
 
     private @Nullable Response decide(long halfPhysicalOffset, MessageDraft decision, AppendListener waiter) {
-        var full = append(decision, writer::rejection, waiter);
-        if (full == null) pending.decided(MessageWriter.position(halfPhysicalOffset));
+        int bytes = (int) writer.payloadBytes(List.of(decision));
+        var full = writer.rejection(bytes);
+        if (full == null) appendDecision(MessageWriter.position(halfPhysicalOffset), decision, bytes, waiter);
         return full;
     }
 
-    private @Nullable Response append(
-            MessageDraft draft, IntFunction<@Nullable Response> rejection, AppendListener waiter) {
-        var drafts = List.of(draft);
-        int bytes = (int) writer.payloadBytes(drafts);
-        var full = rejection.apply(bytes);
-        if (full == null) writer.append(new QueueKey(draft.topic(), draft.queueId()), drafts, bytes, waiter);
-        return full;
+    /// Marks the transaction first, so that not even an exception can let it get a second decision.
+    private void appendDecision(long halfPosition, MessageDraft decision, int bytes, AppendListener waiter) {
+        pending.decided(halfPosition);
+        append(decision, bytes, waiter);
+    }
+
+    private void append(MessageDraft draft, int bytes, AppendListener waiter) {
+        writer.append(new QueueKey(draft.topic(), draft.queueId()), List.of(draft), bytes, waiter);
     }
 }

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.state;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.Response;
 
 import io.trijet.cluster.config.Limit;
 import io.trijet.cluster.config.NodeConfig;
@@ -105,28 +107,28 @@ public final class StateMachine {
         history.safe(position);
     }
 
-    /// Returns an error message if the change is too large for a record, otherwise empty. Call this before
+    /// Returns the error response if the change is too large for a record, otherwise empty. Call this before
     /// proposing a change that is built from client input.
-    public Optional<String> fault(StateChange change) {
+    public Optional<Response> fault(StateChange change) {
         int bytes = StateChangeCodec.encode(change).length;
         if (bytes <= maxChangeBytes) return Optional.empty();
-        return Optional.of("the change needs " + bytes + " bytes in the log; the maximum is " + maxChangeBytes
-                + ": split the request");
+        return Optional.of(Response.reject(ResponseCode.INVALID_PARAMETER, "the change needs " + bytes + " bytes in the log; the maximum is " + maxChangeBytes
+                + ": split the request"));
     }
 
-    /// Returns an error message if storing the group's offsets in these queues would exceed a limit. Returns empty
+    /// Returns the error response if storing the group's offsets in these queues would exceed a limit. Returns empty
     /// if the offsets already exist or fit.
-    public Optional<String> fault(String group, Collection<QueueKey> queues) {
+    public Optional<Response> fault(String group, Collection<QueueKey> queues) {
         long added = addedOffsets(group, queues);
         if (added == 0) return Optional.empty();
         boolean fits = (newBatchedCount + added) * StateSizes.OFFSET <= admission.freeBytes();
-        return countFault(added).or(() -> fits ? Optional.empty() : Optional.of(admission.reject()));
+        return countFault(added).or(() -> fits ? Optional.empty() : busy(admission.reject()));
     }
 
-    /// Returns an error message if an offset reset would exceed a limit. The memory limit is skipped if the group
+    /// Returns the error response if an offset reset would exceed a limit. The memory limit is skipped if the group
     /// already has an offset in any of the queues, because the reset then frees the memory of its unacknowledged
     /// messages.
-    public Optional<String> resetFault(String group, Collection<QueueKey> queues) {
+    public Optional<Response> resetFault(String group, Collection<QueueKey> queues) {
         long added = addedOffsets(group, queues);
         return added < queues.size() ? countFault(added) : fault(group, queues);
     }
@@ -135,11 +137,15 @@ public final class StateMachine {
         return queues.stream().filter(queue -> offset(group, queue).isEmpty()).count();
     }
 
-    private Optional<String> countFault(long added) {
+    private Optional<Response> countFault(long added) {
         int maxOffsets = config.limits().count(Limit.MAX_CONSUMER_OFFSETS);
         if (added == 0 || state().offsetCount() + newBatchedCount + added <= maxOffsets) return Optional.empty();
-        return Optional.of("the maximum of " + maxOffsets
+        return busy("the maximum of " + maxOffsets
                 + " consumer offsets is reached: max-consumer-offsets; delete unused groups");
+    }
+
+    private static Optional<Response> busy(String why) {
+        return Optional.of(Response.reject(ResponseCode.SYSTEM_BUSY, why));
     }
 
     /// Appends the change, applies it, and reports the record's outcome to the listener. Returns false, with no

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.state;
+import io.trijet.shard.request.Completion;
+import io.trijet.shard.append.Write;
 
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
@@ -72,8 +74,9 @@ public final class StateProposals {
     /// With no changes, this only waits until earlier metadata changes are committed and this node has verified
     /// that it is still the leader. Returns true if any change was proposed.
     public boolean commit(List<StateChange> changes, List<StateChange> shown, Exchange exchange, Runnable whenSafe) {
+        var completion = new Completion(Write.CHANGE, exchange, whenSafe);
         if (changes.isEmpty()) {
-            confirmCatalog(exchange, appender.untilServed(outcome -> report(outcome, exchange, whenSafe)));
+            confirmCatalog(exchange, appender.untilServed(completion));
             return false;
         }
         if (!waiting.hasRoom(0)) {
@@ -82,11 +85,14 @@ public final class StateProposals {
         }
         var fault =
                 changes.stream().map(machine::fault).flatMap(Optional::stream).findFirst();
-        if (exchange.rejectIfPresent(ResponseCode.INVALID_PARAMETER, fault)) return false;
+        if (fault.isPresent()) {
+            exchange.answer(fault.get());
+            return false;
+        }
         for (var before : changes.subList(0, changes.size() - 1)) machine.propose(before, AppendListener.NOBODY);
         boolean proposed = machine.propose(changes.getLast(), appender.untilServed(outcome -> {
-            if (outcome != AppendOutcome.UNKNOWN) events.recordChanges(shown, exchange.request());
-            report(outcome, exchange, whenSafe);
+            if (!outcome.isUnknown()) exchange.guard(() -> events.recordChanges(shown, exchange.request()));
+            completion.reported(outcome);
         }));
         if (!proposed) exchange.answer(leadership.notLeader());
         return proposed;
@@ -96,7 +102,7 @@ public final class StateProposals {
     /// that it is still the leader. In replication modes without elections, `respond` also runs if the metadata
     /// could be stored on this node only.
     public void confirmRead(Exchange exchange, Runnable respond) {
-        confirmCatalog(exchange, outcome -> exchange.endStored(outcome, "this node is no longer the leader", respond));
+        confirmCatalog(exchange, new Completion(Write.CATALOG_READ, exchange, respond));
     }
 
     private void confirmCatalog(Exchange exchange, AppendListener listener) {
@@ -121,22 +127,5 @@ public final class StateProposals {
             outcomes.add(outcome);
             if (outcomes.size() == 2) listener.reported(outcome == AppendOutcome.SAFE ? outcomes.getFirst() : outcome);
         };
-    }
-
-    private static void report(AppendOutcome outcome, Exchange exchange, Runnable whenSafe) {
-        switch (outcome) {
-            case SAFE -> exchange.guard(whenSafe);
-            case NO_REPLICA ->
-                exchange.reject(
-                        ResponseCode.SLAVE_NOT_AVAILABLE,
-                        "changed on this node only: no slave is connected; the change is durable once a slave has it");
-            case REPLICA_TIMEOUT ->
-                exchange.reject(
-                        ResponseCode.FLUSH_SLAVE_TIMEOUT, "changed on this node; no slave confirmed it in time");
-            case FLUSH_TIMEOUT ->
-                exchange.reject(
-                        ResponseCode.FLUSH_DISK_TIMEOUT, "changed on this node; its disk did not confirm it in time");
-            case UNKNOWN -> exchange.abandon("leadership was lost while a change was pending: its outcome is unknown");
-        }
     }
 }

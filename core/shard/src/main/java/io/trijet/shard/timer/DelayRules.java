@@ -15,14 +15,14 @@ public final class DelayRules {
 
     private DelayRules() {}
 
-    /// Validates the delay that a producer requests. Returns an error message, or empty if it is valid.
-    public static Optional<String> fault(Delay delay, DelayLimits limits, long nowMillis) {
-        if (delay instanceof Delay.Illegal(var why)) return Optional.of(why);
+    /// Returns why the delay that a producer requests is illegal, or empty if it is valid.
+    public static Optional<Delay.Illegal> fault(Delay delay, DelayLimits limits, long nowMillis) {
+        if (delay instanceof Delay.Illegal illegal) return Optional.of(illegal);
         boolean isTooLong = delay instanceof Delay.Until(long due)
                 && due - nowMillis > limits.maxDelay().toMillis();
         if (!isTooLong) return Optional.empty();
-        return Optional.of("the delay is longer than max-delay = "
-                + limits.maxDelay().toSeconds() + "s: choose a shorter one, or raise the limit");
+        return Optional.of(new Delay.Illegal("the delay is longer than max-delay = "
+                + limits.maxDelay().toSeconds() + "s: choose a shorter one, or raise the limit"));
     }
 
     /// Returns the delivery time for a delay, or empty if the message is delivered immediately.

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.transaction;
+import io.trijet.protocol.ResponseCode;
 
 import io.trijet.protocol.Push;
 import io.trijet.protocol.PushToClient;
@@ -175,16 +176,21 @@ public final class HalfMessages {
         }
     }
 
-    /// Returns an error message if the decision does not apply to this half message, otherwise null.
-    public static @Nullable String fault(Request.EndTransaction decision, StoredMessage half) {
-        if (isVerdict(half)) return "an operator has decided the transaction";
+    /// Returns the error response if the decision does not apply to this half message.
+    public static Optional<Response> rejection(Request.EndTransaction decision, StoredMessage half) {
+        if (isVerdict(half)) return mismatch("an operator has decided the transaction");
         var group = half.properties().get(PropertyNames.PRODUCER_GROUP);
         if (!group.equals(Optional.of(decision.producerGroup())))
-            return "the half message belongs to producer group " + group.orElse("") + ", not "
-                    + decision.producerGroup();
+            return mismatch("the half message belongs to producer group " + group.orElse("") + ", not "
+                    + decision.producerGroup());
         if (half.queueOffset() != decision.halfQueueOffset())
-            return "the half message has queue offset " + half.queueOffset() + ", not " + decision.halfQueueOffset();
-        return null;
+            return mismatch(
+                    "the half message has queue offset " + half.queueOffset() + ", not " + decision.halfQueueOffset());
+        return Optional.empty();
+    }
+
+    private static Optional<Response> mismatch(String why) {
+        return Optional.of(Response.reject(ResponseCode.SYSTEM_ERROR, why));
     }
 
     private static int realQueueId(StoredMessage half) {
