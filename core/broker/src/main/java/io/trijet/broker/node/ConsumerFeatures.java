@@ -36,7 +36,7 @@ import io.trijet.broker.pop.PopParts;
 import io.trijet.broker.pop.StrayRetries;
 import io.trijet.broker.pull.PullHandler;
 import io.trijet.broker.retry.SendBackHandler;
-import io.trijet.broker.send.SendHandler;
+import io.trijet.broker.send.RetrySends;
 import io.trijet.broker.topic.AbsenceCheck;
 import io.trijet.broker.topic.TopicRemoval;
 import io.trijet.controller.group.SubscriptionGroups;
@@ -57,7 +57,7 @@ import java.util.stream.Stream;
 final class ConsumerFeatures {
     private ConsumerFeatures() {}
 
-    static List<Feature> of(ShardServices services, SubscriptionGroups groups, SendHandler sends) {
+    static List<Feature> of(ShardServices services, SubscriptionGroups groups, RetrySends sends) {
         var context = services.context();
         var node = services.node();
         var offsets = consumerOffsets(services);
@@ -350,7 +350,7 @@ final class ConsumerFeatures {
     }
 
     private static SendBackHandler sendBackHandler(
-            ShardServices services, SubscriptionGroups groups, SendHandler sends) {
+            ShardServices services, SubscriptionGroups groups, RetrySends sends) {
         var cluster = services.node().cluster();
         var sources = new SendBackHandler.Sources(
                 services.leadership(),

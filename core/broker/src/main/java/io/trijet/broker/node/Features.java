@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.node;
+import io.trijet.broker.send.RetrySends;
+import io.trijet.broker.send.SendAdmission;
+import io.trijet.broker.send.SendSteps;
 
 import io.trijet.broker.group.GenerationLog;
 import io.trijet.broker.group.LockAges;
@@ -35,7 +38,8 @@ final class Features {
         var locks = queueLocks(services, lockAges);
         var groups = new SubscriptionGroups(
                 context.config(), state.catalog(), services.node().cluster().level(), state.machine(), deletions);
-        var sends = sendHandler(services, groups, creator, locks);
+        var sendSteps = sendSteps(services, creator);
+        var retries = retrySends(services, sendSteps, groups, locks);
         var features = new ArrayList<Feature>();
         // First, so that a new leader logs its generation before any message.
         features.add(new GenerationLog(context, services.replication(), state.machine()));
@@ -49,8 +53,8 @@ final class Features {
                 services.node().cluster().level()));
         if (context.isFirst()) features.addAll(ControllerAssembly.of(services, groups, deletions));
         else features.add(new DeletedStateCleaner(context, state.topics(), state.changes(), absenceCheck(services)));
-        features.addAll(ConsumerFeatures.of(services, groups, sends));
-        features.add(sends);
+        features.addAll(ConsumerFeatures.of(services, groups, retries));
+        features.add(new SendHandler(sendSteps, retries));
         return features;
     }
 
@@ -158,37 +162,21 @@ final class Features {
         return List.of(delivery, new RecallHandler(context, storage.timers(), storage.keys(), log));
     }
 
-    private static SendHandler sendHandler(
-            ShardServices services, SubscriptionGroups groups, TopicCreator creator, QueueLocks locks) {
+    private static SendSteps sendSteps(ShardServices services, TopicCreator creator) {
+        var context = services.context();
         var storage = services.storage();
-        return new SendHandler(
-                services.context(),
-                new SendHandler.Parts(
-                        services.leadership(),
-                        storage.disk(),
-                        storage.transactions(),
-                        storage.timers(),
-                        services.state().topics(),
-                        groups,
-                        services.node().cluster().level(),
-                        services.traffic(),
-                        services.node().site(),
-                        new IndexAdmission(
-                                storage.queues(),
-                                services.node().indexMemory(),
-                                services.context().memory(),
-                                () -> services.node()
-                                        .cluster()
-                                        .memory()
-                                        .smallestHeapBytes(services.context().number())),
-                        new RedriveGuard(
-                                services.leadership(),
-                                storage.log(),
-                                storage.queues(),
-                                storage.keys(),
-                                storage.finder())),
-                services.writing().messages(),
-                creator,
-                locks::isConsumedInOrder);
+        var node = services.node();
+        var indexes = new IndexAdmission(storage.queues(), node.indexMemory(), context.memory(),
+                () -> node.cluster().memory().smallestHeapBytes(context.number()));
+        var parts = new SendAdmission.Parts(services.leadership(), storage.disk(), storage.transactions(), storage.timers(),
+                services.state().topics(), node.cluster().level(), node.site(), indexes);
+        return new SendSteps(context, parts, services.writing().messages(), creator, services.traffic());
+    }
+
+    private static RetrySends retrySends(ShardServices services, SendSteps steps, SubscriptionGroups groups, QueueLocks locks) {
+        var storage = services.storage();
+        var redrives = new RedriveGuard(services.leadership(), storage.log(), storage.queues(), storage.keys(), storage.finder());
+        return new RetrySends(steps, new RetrySends.Parts(services.state().topics(), groups, locks::isConsumedInOrder,
+                services.node().cluster().level(), services.writing().messages(), redrives, services.context().meter()));
     }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.retry;
 
-import io.trijet.broker.send.SendHandler;
+import io.trijet.broker.send.RetrySends;
 import io.trijet.controller.group.SubscriptionGroups;
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
@@ -26,7 +26,7 @@ import io.trijet.shard.timer.Timers;
 import java.time.Duration;
 
 /// Handles a message that a consumer could not process: it goes to the group's retry topic after its delay, or to the
-/// dead-letter topic immediately. `SendHandler` validates and stores it, as it does messages that consumers send there
+/// dead-letter topic immediately. `RetrySends` validates and stores it, as it does messages that consumers send there
 /// themselves.
 ///
 /// Owned by the shard's lane.
@@ -49,10 +49,10 @@ public final class SendBackHandler implements Feature {
     private final ShardContext context;
     private final Sources sources;
     private final SubscriptionGroups groups;
-    private final SendHandler sends;
+    private final RetrySends sends;
     private int waiting;
 
-    public SendBackHandler(ShardContext context, Sources sources, SubscriptionGroups groups, SendHandler sends) {
+    public SendBackHandler(ShardContext context, Sources sources, SubscriptionGroups groups, RetrySends sends) {
         this.context = context;
         this.sources = sources;
         this.groups = groups;

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.send;
+import io.trijet.broker.send.RejectedSends.Reason;
+import io.trijet.protocol.message.MalformedMessageException;
 
 import io.trijet.broker.send.SendRules.Decision;
 import io.trijet.environment.Clock;
@@ -21,13 +23,6 @@ import java.util.List;
 ///
 /// Owned by the shard's lane.
 final class MessageDrafts {
-    /// The properties that tell where a dead letter came from, least important first.
-    private static final List<String> ORIGIN = List.of(
-            PropertyNames.DEAD_LETTER_ORIGIN_MESSAGE_ID,
-            PropertyNames.DEAD_LETTER_ORIGIN_TOPIC,
-            PropertyNames.ORIGIN_MESSAGE_ID,
-            PropertyNames.RETRY_TOPIC);
-
     private final BrokerProperties brokerProperties;
     private final Limits limits;
     private final Clock clock;
@@ -38,65 +33,44 @@ final class MessageDrafts {
         this.clock = clock;
     }
 
-    /// Thrown if a message is found to be invalid only after its batch is unpacked, or after the broker's own
-    /// properties are added.
-    static final class IllegalMessageException extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        private final transient SendRules.Illegal illegal;
-
-        IllegalMessageException(SendRules.Illegal illegal) {
-            super(illegal.why());
-            this.illegal = illegal;
-        }
-
-        SendRules.Illegal illegal() {
-            return illegal;
-        }
-    }
-
-    /// Returns the messages to store for a send. Throws `IllegalMessageException` for an invalid message, and
-    /// `MalformedMessageException` for a batch that cannot be unpacked.
-    List<MessageDraft> of(Request.Send send, WireHost bornHost, Decision.Accept accept, int queueId) {
-        var topic = accept.topic().name();
+    /// Returns the messages to store for a producer's send.
+    List<MessageDraft> of(Request.Send send, WireHost bornHost, Decision.Accept accept, int queueId)
+            throws IllegalMessageException {
         if (send.isBatch()) return batch(send, bornHost, accept, queueId);
-        var given = Names.isRetryTopic(send.topic()) ? retried(send.properties(), accept) : send.properties();
-        var stamped = brokerProperties.on(given);
-        var part = new BatchBody.Part(
-                send.flag(), send.body(), Names.isDeadLetterTopic(topic) ? fitted(stamped) : stamped);
-        var message = draft(send, bornHost, topic, queueId, part);
-        if (SendRules.isHalf(send)) return List.of(checked(HalfMessages.half(message)));
-        if (accept.schedule().isEmpty()) return List.of(message);
-        return List.of(checked(WaitingMessage.of(message, accept.schedule().get())));
+        var message = single(send, send.properties(), bornHost, accept, queueId);
+        return List.of(SendRules.isHalf(send) ? checked(HalfMessages.half(message)) : scheduled(message, accept));
     }
 
-    /// Returns the properties of a message that a consumer failed to process. A retry gets its delay level. A dead
-    /// letter gets its origin, and no delay level, so that it is not delayed if it is resent.
-    private static MessageProperties retried(MessageProperties given, Decision.Accept accept) {
-        var editor = WaitingMessage.withoutDelay(given).edit();
-        accept.schedule()
-                .ifPresent(schedule -> editor.set(PropertyNames.DELAY_LEVEL, Integer.toString(schedule.level())));
-        if (Names.isDeadLetterTopic(accept.topic().name())) {
-            given.get(PropertyNames.RETRY_TOPIC)
-                    .ifPresent(topic -> editor.setFromClient(PropertyNames.DEAD_LETTER_ORIGIN_TOPIC, topic));
-            given.get(PropertyNames.ORIGIN_MESSAGE_ID)
-                    .ifPresent(id -> editor.setFromClient(PropertyNames.DEAD_LETTER_ORIGIN_MESSAGE_ID, id));
+    /// Returns the message to store for a send to a retry topic. It is never a half message, because its transaction
+    /// has ended.
+    MessageDraft ofRetry(Request.Send send, WireHost bornHost, Decision.Accept accept, int queueId)
+            throws IllegalMessageException {
+        var properties = FailedMessages.retried(send.properties(), accept);
+        return scheduled(single(send, properties, bornHost, accept, queueId), accept);
+    }
+
+    private MessageDraft single(
+            Request.Send send, MessageProperties given, WireHost bornHost, Decision.Accept accept, int queueId)
+            throws IllegalMessageException {
+        var topic = accept.topic().name();
+        var properties = FailedMessages.fittedTo(topic, brokerProperties.on(given));
+        return draft(send, bornHost, topic, queueId, new BatchBody.Part(send.flag(), send.body(), properties));
+    }
+
+    private static MessageDraft scheduled(MessageDraft message, Decision.Accept accept) throws IllegalMessageException {
+        return accept.schedule().isEmpty() ? message : checked(WaitingMessage.of(message, accept.schedule().get()));
+    }
+
+    private List<BatchBody.Part> split(Request.Send send) throws IllegalMessageException {
+        try {
+            return BatchBody.split(send.body(), limits.batchMessages());
+        } catch (MalformedMessageException e) {
+            throw new IllegalMessageException(SendRules.illegal(Reason.OTHER, String.valueOf(e.getMessage())));
         }
-        return editor.build();
     }
 
-    /// Omits as much of a dead letter's origin as does not fit. If it were rejected instead, the failed message
-    /// would block an ordered group's queue.
-    private static MessageProperties fitted(MessageProperties properties) {
-        var left = properties;
-        for (var name : ORIGIN)
-            if (left.encodedBytes() > MessageProperties.MAX_BYTES)
-                left = left.edit().remove(name).build();
-        return left;
-    }
-
-    private List<MessageDraft> batch(Request.Send send, WireHost bornHost, Decision.Accept accept, int queueId) {
-        var parts = BatchBody.split(send.body(), limits.batchMessages());
+    private List<MessageDraft> batch(Request.Send send, WireHost bornHost, Decision.Accept accept, int queueId) throws IllegalMessageException {
+        var parts = split(send);
         var drafts = new ArrayList<MessageDraft>(parts.size());
         long nowMillis = clock.wallMillis();
         for (var part : parts) {
@@ -109,7 +83,7 @@ final class MessageDrafts {
     }
 
     private static MessageDraft draft(
-            Request.Send send, WireHost bornHost, String topic, int queueId, BatchBody.Part part) {
+            Request.Send send, WireHost bornHost, String topic, int queueId, BatchBody.Part part) throws IllegalMessageException {
         return checked(new MessageDraft(
                 topic,
                 queueId,
@@ -123,11 +97,11 @@ final class MessageDrafts {
                 part.body()));
     }
 
-    private static MessageDraft checked(MessageDraft message) {
+    private static MessageDraft checked(MessageDraft message) throws IllegalMessageException {
         int bytes = message.properties().encodedBytes();
         if (bytes <= MessageProperties.MAX_BYTES) return message;
-        throw new IllegalMessageException(new SendRules.Illegal(
-                RejectedSends.Reason.TOO_LARGE,
+        throw new IllegalMessageException(SendRules.illegal(
+                Reason.TOO_LARGE,
                 "the properties have " + bytes + " bytes including the broker's own; at most "
                         + MessageProperties.MAX_BYTES + " can be stored"));
     }

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.send;
+import org.jspecify.annotations.Nullable;
+import io.trijet.broker.send.SendRules.Decision;
+import io.trijet.shard.request.Exchange;
 
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.Meter;
@@ -19,12 +22,14 @@ final class RejectedSends {
         PRIORITY("priority", BrokerMetric.SENDS_REFUSED_PRIORITY),
         LITE_TOPIC("liteTopic", BrokerMetric.SENDS_REFUSED_LITE_TOPIC),
         TOO_LARGE("tooLarge", BrokerMetric.SENDS_REFUSED_TOO_LARGE),
-        OTHER("other", BrokerMetric.SENDS_REFUSED_OTHER);
+        OTHER("other", BrokerMetric.SENDS_REFUSED_OTHER),
+        /// A lack of capacity. It is counted only for one-way sends, because other senders are asked to retry.
+        FULL("full", null);
 
         private final String word;
-        private final BrokerMetric metric;
+        private final @Nullable BrokerMetric metric;
 
-        Reason(String word, BrokerMetric metric) {
+        Reason(String word, @Nullable BrokerMetric metric) {
             this.word = word;
             this.metric = metric;
         }
@@ -38,17 +43,16 @@ final class RejectedSends {
         this.meter = meter;
     }
 
-    void add(Reason reason, boolean isOneWay) {
-        meter.add(BrokerMetric.SENDS_REFUSED, 1);
-        meter.add(reason.metric, 1);
-        counts.merge(reason, 1L, Long::sum);
-        if (isOneWay) addOneWay();
-    }
-
-    /// Records a send that was rejected for lack of capacity. It is counted only if it is one-way, because other
-    /// senders are asked to retry.
-    void addFull(boolean isOneWay) {
-        if (isOneWay) addOneWay();
+    /// Counts the rejection, and responds with it.
+    void reject(Decision.Reject rejection, Exchange exchange) {
+        var reason = rejection.reason();
+        if (reason.metric != null) {
+            meter.add(BrokerMetric.SENDS_REFUSED, 1);
+            meter.add(reason.metric, 1);
+            counts.merge(reason, 1L, Long::sum);
+        }
+        if (exchange.request().isOneWay()) addOneWay();
+        exchange.reject(rejection.code(), rejection.why());
     }
 
     private void addOneWay() {
@@ -58,7 +62,7 @@ final class RejectedSends {
 
     void describe(NodeView.Builder view) {
         for (var reason : Reason.values())
-            view.counter(NodeView.REJECTED_SENDS + reason.word, counts.getOrDefault(reason, 0L));
+            if (reason.metric != null) view.counter(NodeView.REJECTED_SENDS + reason.word, counts.getOrDefault(reason, 0L));
         view.counter(NodeView.REJECTED_SENDS + "oneWay", oneWay);
     }
 }

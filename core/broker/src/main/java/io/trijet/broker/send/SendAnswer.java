@@ -1,51 +1,49 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.send;
-
-import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.Result;
-import io.trijet.protocol.message.MessageId;
-import io.trijet.shard.append.AppendListener;
-import io.trijet.shard.append.AppendOutcome;
 import io.trijet.shard.message.MessageWriter;
-import io.trijet.shard.request.Exchange;
-import java.util.ArrayList;
+import io.trijet.shard.append.WriteResult;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.shard.append.AppendListener;
 import org.jspecify.annotations.Nullable;
+import java.util.ArrayList;
+import io.trijet.protocol.message.MessageId;
+import io.trijet.shard.append.Write;
+import io.trijet.shard.append.AppendOutcome;
+import io.trijet.shard.request.Exchange;
 
 /// Responds to a producer once the outcome of its messages is known. Message ids are created for the response.
-final class SendAnswer implements AppendListener {
-
+///
+/// It is its own guarded step, so that a send needs no further object for that.
+final class SendAnswer implements AppendListener, Runnable {
     private final Exchange exchange;
     private final int queueId;
     private final MessageWriter.Stored stored;
     private final @Nullable String transactionId;
     private final @Nullable String recallHandle;
+    private WriteResult result = WriteResult.SUCCEEDED;
 
-    SendAnswer(
-            Exchange exchange,
-            int queueId,
-            MessageWriter.Stored stored,
-            @Nullable String transactionId,
-            @Nullable String recallHandle) {
-        this.transactionId = transactionId;
-        this.recallHandle = recallHandle;
+    SendAnswer(Exchange exchange, AcceptedSend send, MessageWriter.Stored stored, String shard) {
         this.exchange = exchange;
-        this.queueId = queueId;
         this.stored = stored;
+        queueId = send.queueId();
+        transactionId = send.transactionId();
+        recallHandle = send.recallHandle(shard);
     }
 
     @Override
     public void reported(AppendOutcome outcome) {
-        switch (outcome) {
-            case SAFE -> answer(ResponseCode.SUCCESS, null);
-            case NO_REPLICA ->
-                answer(
-                        ResponseCode.SLAVE_NOT_AVAILABLE,
-                        "stored on this node only: no slave is connected; it is served once a slave has it");
-            case REPLICA_TIMEOUT ->
-                answer(ResponseCode.FLUSH_SLAVE_TIMEOUT, "stored on this node; no slave confirmed it in time");
-            case FLUSH_TIMEOUT ->
-                answer(ResponseCode.FLUSH_DISK_TIMEOUT, "written on this node; its disk did not confirm it in time");
-            case UNKNOWN -> exchange.abandon("leadership was lost while a send was pending: its outcome is unknown");
+        result = Write.SEND.resultOf(outcome);
+        exchange.guard(this);
+    }
+
+    /// Responds with the reported outcome, or with success if none was reported.
+    @Override
+    public void run() {
+        switch (result) {
+            case WriteResult.Succeeded _ -> answer(ResponseCode.SUCCESS, null);
+            case WriteResult.Uncommitted(var status) -> answer(status.code(), status.remark());
+            case WriteResult.Unknown(var why) -> exchange.abandon(why);
         }
     }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.send;
+import io.trijet.protocol.Response;
 
 import io.trijet.cluster.config.DelayLimits;
 import io.trijet.protocol.Limits;
@@ -22,11 +23,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
-/// Decides whether a send is accepted and to which queue it goes, with the checks of RocketMQ's
+/// Decides whether a producer's send is accepted and to which queue it goes, with the checks of RocketMQ's
 /// `SendMessageProcessor` in their order. Pure.
 public final class SendRules {
-    static final int READ_WRITE = Permission.READ_WRITE;
-
     /// The properties that need special handling. One pass over a message's properties checks for all of them.
     private static final String[] NOT_ORDINARY = {
         PropertyNames.PRIORITY, PropertyNames.LITE_TOPIC, PropertyNames.MULTI_DISPATCH
@@ -38,13 +37,9 @@ public final class SendRules {
     /// example because the disk is full. If not null, `tooNew` says that delayed and transactional messages need a
     /// finished upgrade from version 0.1.0.
     public record Facts(
-            @Nullable String rejection,
+            Decision.@Nullable Reject rejection,
             @Nullable TopicConfig topic,
             @Nullable TopicConfig template,
-            @Nullable GroupConfig retryGroup,
-            @Nullable TopicConfig deadLetters,
-            boolean isGroupCreated,
-            boolean isConsumedInOrder,
             boolean mayCreateTopics,
             boolean hasRoomForTopic,
             int maxQueues,
@@ -55,15 +50,16 @@ public final class SendRules {
             @Nullable String tooNew,
             long nowMillis) {}
 
-    /// The reason why a message itself is invalid.
-    record Illegal(RejectedSends.Reason reason, String why) {}
-
     /// The decision to accept or reject a send.
     public sealed interface Decision {
         /// The send is rejected and nothing is stored; `why` is shown to the user.
         record Reject(int code, String why, RejectedSends.Reason reason) implements Decision {
             Reject(int code, String why) {
                 this(code, why, RejectedSends.Reason.OTHER);
+            }
+
+            static Reject of(Response error, RejectedSends.Reason reason) {
+                return new Reject(error.code(), String.valueOf(error.remark()), reason);
             }
         }
 
@@ -81,19 +77,23 @@ public final class SendRules {
     }
 
     public static Decision decide(Request.Send send, Facts facts) {
-        if (facts.rejection() != null)
-            return new Decision.Reject(ResponseCode.SERVICE_NOT_AVAILABLE, facts.rejection());
+        var early = earlyRejection(send, facts);
+        if (early != null) return early;
+        var target = target(send, facts);
+        if (!(target instanceof Decision.Accept accept)) return target;
+        var unwritable = queueRejection(accept);
+        return unwritable != null ? unwritable : checkMessage(send, accept, facts);
+    }
+
+    /// Returns the rejection that applies whether or not the topic exists, or null.
+    static Decision.@Nullable Reject earlyRejection(Request.Send send, Facts facts) {
+        if (facts.rejection() != null) return facts.rejection();
         var fault = NameRules.validateTopic(send.topic(), facts.limits());
         if (fault.isPresent())
-            return new Decision.Reject(
-                    ResponseCode.INVALID_PARAMETER, fault.get().message());
-        if (Names.isForbiddenForProducers(send.topic())) {
-            return new Decision.Reject(
-                    ResponseCode.NO_PERMISSION, "topic " + send.topic() + " is a system topic; send to another topic");
-        }
-        boolean isRetry = Names.isRetryTopic(send.topic());
-        var target = isRetry ? retryTarget(send, facts) : target(send, facts);
-        return target instanceof Decision.Accept accept ? checkTarget(send, accept, facts, isRetry) : target;
+            return new Decision.Reject(ResponseCode.INVALID_PARAMETER, fault.get().message());
+        if (!Names.isForbiddenForProducers(send.topic())) return null;
+        return new Decision.Reject(
+                ResponseCode.NO_PERMISSION, "topic " + send.topic() + " is a system topic; send to another topic");
     }
 
     private static Decision target(Request.Send send, Facts facts) {
@@ -111,33 +111,7 @@ public final class SendRules {
         return newTopic(topic, send.queueId(), facts);
     }
 
-    /// Decides whether a message sent to a retry topic is retried or dead-lettered. Consumers also send to that
-    /// topic directly, if their send-back request has failed.
-    private static Decision retryTarget(Request.Send send, Facts facts) {
-        var group = facts.retryGroup();
-        if (group == null) {
-            return new Decision.Reject(
-                    ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "no consumer group for retry topic " + send.topic());
-        }
-        int max = send.maxReconsumeTimes().orElse(group.maxRetries());
-        // An ordered consumer sends a message here only after its last attempt; older clients do not indicate
-        // that.
-        boolean isGivenUp = facts.isConsumedInOrder() && !RedriveGuard.isRedrive(send);
-        if (send.reconsumeTimes() > max || isGivenUp) return deadLetterTarget(group, facts);
-        if (facts.topic() != null) return new Decision.Accept(facts.topic(), false, send.queueId());
-        var topic = TopicConfig.of(send.topic(), Math.max(1, group.retryQueues()), READ_WRITE);
-        return newTopic(topic, send.queueId(), facts);
-    }
-
-    /// Selects the dead-letter topic. That of a created group is exempt from `max-topics`, because a rejected dead
-    /// letter blocks an ordered queue, and the number of such groups has its own limit.
-    private static Decision deadLetterTarget(GroupConfig group, Facts facts) {
-        if (facts.deadLetters() != null) return new Decision.Accept(facts.deadLetters(), false, -1);
-        var topic = TopicConfig.of(Names.deadLetterTopic(group.name()), 1, READ_WRITE);
-        return facts.isGroupCreated() ? new Decision.Accept(topic, true, -1) : newTopic(topic, -1, facts);
-    }
-
-    private static Decision newTopic(TopicConfig topic, int queueId, Facts facts) {
+    static Decision newTopic(TopicConfig topic, int queueId, Facts facts) {
         if (facts.hasRoomForTopic()) return new Decision.Accept(topic, true, queueId);
         return new Decision.Reject(
                 ResponseCode.SYSTEM_ERROR,
@@ -145,7 +119,8 @@ public final class SendRules {
                         + " cannot be created: max-topics is reached; raise it, or delete unused topics");
     }
 
-    private static Decision checkTarget(Request.Send send, Decision.Accept accept, Facts facts, boolean isRetry) {
+    /// Returns the rejection if the chosen queue cannot be written, otherwise null.
+    static Decision.@Nullable Reject queueRejection(Decision.Accept accept) {
         var topic = accept.topic();
         if (!Permission.isWritable(topic.permission())) {
             return new Decision.Reject(
@@ -161,20 +136,20 @@ public final class SendRules {
         if (accept.queueId() < 0 && topic.writeQueues() == 0) {
             return new Decision.Reject(ResponseCode.NO_PERMISSION, "topic " + topic.name() + " has no writable queue");
         }
-        if (send.isBatch() && isRetry) {
-            return new Decision.Reject(ResponseCode.MESSAGE_ILLEGAL, "a batch cannot be sent to a retry topic");
-        }
-        // Skip validation: a consumer returns the message as it received it, including the broker's properties.
-        if (isRetry) return schedule(send, accept, facts, true);
+        return null;
+    }
+
+    private static Decision checkMessage(Request.Send send, Decision.Accept accept, Facts facts) {
+        var topic = accept.topic();
         var properties = send.properties();
         boolean isOrdinary = !properties.containsAny(NOT_ORDINARY);
         var illegal = illegalBody(send, facts.limits());
         if (illegal == null) illegal = illegalSize(properties, facts.limits());
         if (illegal == null && !isOrdinary) illegal = unsupported(properties);
-        if (illegal != null) return new Decision.Reject(ResponseCode.MESSAGE_ILLEGAL, illegal.why, illegal.reason);
+        if (illegal != null) return illegal;
         int queueId =
                 isOrdinary ? accept.queueId() : priorityQueue(properties, topic).orElse(accept.queueId());
-        return schedule(send, new Decision.Accept(topic, accept.isNew(), queueId), facts, false);
+        return schedule(send, new Decision.Accept(topic, accept.isNew(), queueId), facts);
     }
 
     /// Returns the queue id for the message's priority, which overrides the sender's choice and is capped at the
@@ -191,20 +166,8 @@ public final class SendRules {
                 : OptionalInt.empty();
     }
 
-    /// Decides when the message is delivered. Dead letters and their redriven copies are not delayed.
-    private static Decision schedule(Request.Send send, Decision.Accept accept, Facts facts, boolean isRetry) {
-        if (isRetry) {
-            boolean waits = facts.tooNew() == null
-                    && !Names.isDeadLetterTopic(accept.topic().name())
-                    && !RedriveGuard.isRedrive(send);
-            if (!waits) return accept;
-            return accept.at(DelayRules.retry(
-                    send.properties(),
-                    send.reconsumeTimes(),
-                    Objects.requireNonNull(facts.retryGroup()),
-                    facts.delays(),
-                    facts.nowMillis()));
-        }
+    /// Decides when the message is delivered.
+    private static Decision schedule(Request.Send send, Decision.Accept accept, Facts facts) {
         if (facts.tooNew() != null && isHalf(send))
             return new Decision.Reject(
                     ResponseCode.MESSAGE_ILLEGAL, facts.tooNew(), RejectedSends.Reason.TRANSACTIONAL);
@@ -235,11 +198,16 @@ public final class SendRules {
         return accept.at(DelayRules.schedule(delay, facts.delays(), facts.nowMillis()));
     }
 
-    private static @Nullable Illegal illegalBody(Request.Send send, Limits limits) {
+    /// Returns the rejection of a message that is invalid in itself.
+    static Decision.Reject illegal(RejectedSends.Reason reason, String why) {
+        return new Decision.Reject(ResponseCode.MESSAGE_ILLEGAL, why, reason);
+    }
+
+    private static Decision.@Nullable Reject illegalBody(Request.Send send, Limits limits) {
         long bytes = send.body().byteSize();
         if (bytes <= limits.bodyBytes()) return null;
         boolean isCompressed = (send.sysFlag() & MessageSysFlag.COMPRESSED) != 0;
-        return new Illegal(
+        return illegal(
                 RejectedSends.Reason.TOO_LARGE,
                 "the body has " + bytes + " bytes; at most " + limits.bodyBytes() + " are accepted"
                         + (isCompressed ? " (after compression by the client, which makes some bodies longer)" : ""));
@@ -247,54 +215,53 @@ public final class SendRules {
 
     /// Returns the reason why the properties of a message in a batch are invalid, or null. A batch is stored
     /// completely or not at all.
-    static @Nullable Illegal illegalPart(
+    static Decision.@Nullable Reject illegalPart(
             MessageProperties properties, Decision.Accept batch, Limits limits, long nowMillis) {
         var illegal = illegalSize(properties, limits);
         if (illegal != null) return illegal;
         if (properties.containsAny(NOT_ORDINARY)) {
             if (priorityQueue(properties, batch.topic()).orElse(batch.queueId()) != batch.queueId())
-                return new Illegal(
+                return illegal(
                         RejectedSends.Reason.PRIORITY,
                         "a batch is stored in one queue, which does not match this message's priority: send it alone");
             illegal = unsupported(properties);
             if (illegal != null) return illegal;
         }
         if (isTransactional(properties))
-            return new Illegal(
+            return illegal(
                     RejectedSends.Reason.TRANSACTIONAL, "a transactional message cannot be in a batch: send it alone");
         if (!WaitingMessage.isDelayRequested(properties)) return null;
         if (Delay.of(properties, nowMillis).equals(Delay.NONE)) return null;
-        return new Illegal(RejectedSends.Reason.DELAYED, "a delayed message cannot be in a batch: send it alone");
+        return illegal(RejectedSends.Reason.DELAYED, "a delayed message cannot be in a batch: send it alone");
     }
 
-    private static @Nullable Illegal illegalSize(MessageProperties properties, Limits limits) {
+    private static Decision.@Nullable Reject illegalSize(MessageProperties properties, Limits limits) {
         if (properties.encodedBytes() <= limits.propertiesBytes()) return null;
-        return new Illegal(
+        return illegal(
                 RejectedSends.Reason.TOO_LARGE,
                 "the properties have " + properties.encodedBytes() + " bytes; at most " + limits.propertiesBytes()
                         + " are accepted");
     }
 
     /// Returns an error for properties that would have no effect in Trijet, or null if there are none.
-    private static @Nullable Illegal unsupported(MessageProperties properties) {
+    private static Decision.@Nullable Reject unsupported(MessageProperties properties) {
         if (!properties.get(PropertyNames.LITE_TOPIC).orElse("").isBlank())
-            return new Illegal(
+            return illegal(
                     RejectedSends.Reason.LITE_TOPIC, "lite topics are not supported: send it to an ordinary topic");
         if (!properties.get(PropertyNames.MULTI_DISPATCH).orElse("").isBlank())
-            return new Illegal(
+            return illegal(
                     RejectedSends.Reason.LITE_TOPIC,
                     "light queues (LMQ) are not supported: send it without the property "
                             + PropertyNames.MULTI_DISPATCH);
         return null;
     }
 
-    /// Returns true for a half message, which waits for its transaction. A message that a consumer sends back is
-    /// never one, because its transaction has ended.
+    /// Returns true for a half message, which waits for its transaction.
     static boolean isHalf(Request.Send send) {
-        return isTransactional(send.properties()) && !Names.isRetryTopic(send.topic());
+        return isTransactional(send.properties());
     }
 
-    static boolean isTransactional(MessageProperties properties) {
+    private static boolean isTransactional(MessageProperties properties) {
         return properties.contains(PropertyNames.TRANSACTION_PREPARED)
                 && Boolean.parseBoolean(
                         properties.get(PropertyNames.TRANSACTION_PREPARED).orElse(""));

@@ -329,7 +329,9 @@ class SendRulesTest {
     }
 
     private Decision decide() {
-        return SendRules.decide(send(4), facts());
+        if (!Names.isRetryTopic(topicName)) return SendRules.decide(send(4), facts());
+        var known = group == null ? null : new RetrySendRules.Group(group, deadLetters, false, isConsumedInOrder);
+        return RetrySendRules.decide(send(4), facts(), known);
     }
 
     private void assertRejected(int code, String why) {
@@ -358,13 +360,9 @@ class SendRulesTest {
 
     private SendRules.Facts facts() {
         return new SendRules.Facts(
-                rejection,
+                rejection == null ? null : new Decision.Reject(ResponseCode.SERVICE_NOT_AVAILABLE, rejection),
                 topic,
                 template,
-                group,
-                deadLetters,
-                false,
-                isConsumedInOrder,
                 mayCreate,
                 hasRoom,
                 1024,

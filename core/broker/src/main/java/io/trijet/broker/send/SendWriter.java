@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.send;
+import java.util.function.Consumer;
+import io.trijet.shard.message.MessageWriter;
+import io.trijet.shard.ShardContext;
+import io.trijet.shard.statistics.TrafficCounters;
+import io.trijet.broker.send.SendRules.Decision;
+import io.trijet.broker.topic.TopicCreator;
+import io.trijet.shard.statistics.TrafficStatistics;
+import java.util.function.Function;
+import io.trijet.environment.Meter;
+import java.util.List;
+import io.trijet.protocol.message.MessageDraft;
+import io.trijet.shard.request.Exchange;
+import io.trijet.protocol.Request;
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.shard.append.AppendListener;
+import io.trijet.protocol.HeapBytes;
+
+/// The steps that the sends of producers and those to retry topics have in common: from an accepted request to its
+/// messages, and from their append to the response and the counters.
+///
+/// Owned by the shard's lane.
+final class SendWriter {
+    private final ShardContext context;
+    private final MessageWriter writer;
+    private final TopicCreator topicCreator;
+    private final TrafficCounters traffic;
+    private final Meter meter;
+    private int turn;
+
+    SendWriter(ShardContext context, MessageWriter writer, TopicCreator topicCreator, TrafficCounters traffic) {
+        this.context = context;
+        this.writer = writer;
+        this.topicCreator = topicCreator;
+        this.traffic = traffic;
+        meter = context.meter();
+    }
+
+    /// Returns whether the send must wait until the first shard has created its topic.
+    boolean awaitsTopic(Decision.Accept accept) {
+        return accept.isNew() && !topicCreator.isHere(accept.topic().name());
+    }
+
+    /// Has the topic created, and then passes a copy of the send to `again`, which must validate it anew.
+    void createTopic(Request.Send send, Decision.Accept accept, Exchange exchange, Consumer<Request.Send> again) {
+        var kept = withOwnBody(send);
+        topicCreator.create(accept.topic(), kept.body().byteSize(), exchange, () -> again.accept(kept));
+    }
+
+    /// Returns a send whose body stays valid after the handler's call.
+    static Request.Send withOwnBody(Request.Send send) {
+        return send.withBody(HeapBytes.copyOf(send.body()));
+    }
+
+    /// Returns the queue that the sender named, or else the writable ones in turn.
+    int chooseQueue(Decision.Accept accept) {
+        if (accept.queueId() >= 0) return accept.queueId();
+        turn = turn == Integer.MAX_VALUE ? 0 : turn + 1;
+        return turn % accept.topic().writeQueues();
+    }
+
+    AcceptedSend accepted(Decision.Accept accept, int queueId, List<MessageDraft> drafts) {
+        return new AcceptedSend(accept, queueId, drafts, writer.payloadBytes(drafts));
+    }
+
+    /// Appends the messages as one record. The listener that `answer` returns is notified of its outcome.
+    void append(AcceptedSend send, Function<MessageWriter.Stored, AppendListener> answer) {
+        writer.appendReporting(
+                send.storedIn(), send.drafts(), (int) send.bytes(), send.accept().isNew() ? answer.andThen(writer::untilServed) : answer);
+    }
+
+    /// Appends a redriven copy and, after it, its `RedriveMark`. The listener is notified of the mark's outcome.
+    void appendMarked(AcceptedSend send, Function<MessageWriter.Stored, AppendListener> answer) {
+        var copy = writer.append(send.storedIn(), send.drafts(), (int) send.bytes(), AppendListener.NOBODY);
+        var mark = List.of(RedriveMark.of(send.first(), copy.physicalOffset(0)));
+        var listener = answer.apply(copy);
+        writer.append(
+                RedriveMark.QUEUE,
+                mark,
+                (int) writer.payloadBytes(mark),
+                send.accept().isNew() ? writer.untilServed(listener) : listener);
+    }
+
+    SendAnswer answer(Exchange exchange, AcceptedSend send, MessageWriter.Stored stored) {
+        return new SendAnswer(exchange, send, stored, context.name());
+    }
+
+    /// Counts a stored send as its producer's traffic.
+    void count(Request.Send request, AcceptedSend send, Exchange exchange) {
+        int count = send.drafts().size();
+        if (send.accept().schedule().isPresent()) meter.add(BrokerMetric.DELAYED_SCHEDULED, 1);
+        traffic.in(send.first().topic(), count, send.bytes());
+        var user = exchange.request().user();
+        var sender = user == null ? request.producerGroup() : user;
+        var host = exchange.request().remote().host();
+        traffic.sentBy(new TrafficStatistics.Producer(request.topic(), sender, host), count, send.bytes());
+        meter.add(BrokerMetric.MESSAGES_IN, count);
+        meter.add(BrokerMetric.MESSAGE_BYTES_IN, send.bytes());
+    }
+
+    /// Counts a message that a consumer of the group has sent back.
+    void countSentBack(String group, AcceptedSend send) {
+        if (send.accept().schedule().isPresent()) meter.add(BrokerMetric.DELAYED_SCHEDULED, 1);
+        traffic.sentBack(group, send.first(), send.bytes());
+    }
+}
