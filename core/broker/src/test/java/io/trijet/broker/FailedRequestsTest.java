@@ -26,6 +26,7 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.protocol.name.Language;
 import io.trijet.replication.ReplicationMode;
+import io.trijet.storage.StorageMetric;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.foreign.MemorySegment;
@@ -242,11 +243,46 @@ final class FailedRequestsTest implements Meter {
     }
 
     @Test
-    void an_exception_after_an_append_ends_the_node() {
+    void an_exception_after_an_append_fails_only_its_request() {
         behaveAsAServer();
         faults.put(BrokerMetric.MESSAGES_IN, FailedRequestsTest::bug);
-        client(0).sendMessage("T", 0, "body", MessageProperties.of(Map.of()));
-        cluster.until(() -> !fatal.isEmpty());
+        var client = client(0);
+
+        assertFailedAlone(client.sendMessage("T", "stored"), client);
+        assertThat(TestClient.field(client.sendMessage("T", "fourth"), "queueOffset"))
+                .isEqualTo("3");
+    }
+
+    @Test
+    void an_exception_in_the_response_to_a_send_closes_only_its_connection() {
+        var fields = Fields.builder()
+                .add("producerGroup", "p")
+                .add("topic", "T")
+                .add("defaultTopic", "TBW102")
+                .add("defaultTopicQueueNums", 4)
+                .add("queueId", 0)
+                .add("sysFlag", 0)
+                .add("bornTimestamp", 1)
+                .add("flag", 0)
+                .build();
+
+        assertAnswerFailsAlone(RequestCode.SEND_MESSAGE, fields);
+
+        assertThat(TestClient.field(client(0).sendMessage("T", "third"), "queueOffset"))
+                .isEqualTo("2");
+    }
+
+    @Test
+    void an_exception_in_the_middle_of_an_append_ends_the_node() {
+        behaveAsAServer();
+        faults.put(StorageMetric.SEGMENTS_CREATED, FailedRequestsTest::bug);
+        var client = client(0);
+
+        for (int i = 0; i < 100 && fatal.isEmpty(); i++) {
+            int send = client.sendMessage("T", 0, "x".repeat(16_000), MessageProperties.of(Map.of()));
+            cluster.until(() -> client.isAnswered(send) || !fatal.isEmpty());
+        }
+
         assertThat(fatal.getFirst()).isInstanceOf(UntrustedStateError.class);
         assertThat(survived).isEmpty();
     }

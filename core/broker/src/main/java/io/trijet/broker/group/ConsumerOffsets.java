@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
-import io.trijet.protocol.Response;
 
 import io.trijet.broker.group.ProgressForwarder.OffsetKey;
 import io.trijet.dispatch.route.RequestRouter;
@@ -8,6 +7,7 @@ import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.ConsumerRequest.QueryConsumerOffset;
+import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.Replication;

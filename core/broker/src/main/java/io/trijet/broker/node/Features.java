@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.node;
-import io.trijet.broker.send.RetrySends;
-import io.trijet.broker.send.SendAdmission;
-import io.trijet.broker.send.SendSteps;
 
 import io.trijet.broker.group.GenerationLog;
 import io.trijet.broker.group.LockAges;
 import io.trijet.broker.group.QueueLocks;
 import io.trijet.broker.log.ReadIndexHandler;
 import io.trijet.broker.send.RedriveGuard;
+import io.trijet.broker.send.RetrySends;
+import io.trijet.broker.send.SendAdmission;
 import io.trijet.broker.send.SendHandler;
+import io.trijet.broker.send.SendSteps;
 import io.trijet.broker.timer.RecallHandler;
 import io.trijet.broker.timer.TimerDelivery;
 import io.trijet.broker.timer.TimerLog;
@@ -166,17 +166,37 @@ final class Features {
         var context = services.context();
         var storage = services.storage();
         var node = services.node();
-        var indexes = new IndexAdmission(storage.queues(), node.indexMemory(), context.memory(),
+        var indexes = new IndexAdmission(
+                storage.queues(),
+                node.indexMemory(),
+                context.memory(),
                 () -> node.cluster().memory().smallestHeapBytes(context.number()));
-        var parts = new SendAdmission.Parts(services.leadership(), storage.disk(), storage.transactions(), storage.timers(),
-                services.state().topics(), node.cluster().level(), node.site(), indexes);
+        var parts = new SendAdmission.Parts(
+                services.leadership(),
+                storage.disk(),
+                storage.transactions(),
+                storage.timers(),
+                services.state().topics(),
+                node.cluster().level(),
+                node.site(),
+                indexes);
         return new SendSteps(context, parts, services.writing().messages(), creator, services.traffic());
     }
 
-    private static RetrySends retrySends(ShardServices services, SendSteps steps, SubscriptionGroups groups, QueueLocks locks) {
+    private static RetrySends retrySends(
+            ShardServices services, SendSteps steps, SubscriptionGroups groups, QueueLocks locks) {
         var storage = services.storage();
-        var redrives = new RedriveGuard(services.leadership(), storage.log(), storage.queues(), storage.keys(), storage.finder());
-        return new RetrySends(steps, new RetrySends.Parts(services.state().topics(), groups, locks::isConsumedInOrder,
-                services.node().cluster().level(), services.writing().messages(), redrives, services.context().meter()));
+        var redrives = new RedriveGuard(
+                services.leadership(), storage.log(), storage.queues(), storage.keys(), storage.finder());
+        return new RetrySends(
+                steps,
+                new RetrySends.Parts(
+                        services.state().topics(),
+                        groups,
+                        locks::isConsumedInOrder,
+                        services.node().cluster().level(),
+                        services.writing().messages(),
+                        redrives,
+                        services.context().meter()));
     }
 }

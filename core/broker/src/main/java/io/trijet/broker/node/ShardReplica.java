@@ -73,7 +73,7 @@ final class ShardReplica implements Replication.Listener {
         derived = new DerivedState(parts);
         backlog = new IndexBacklog(context, parts.indexer(), services.node().detector());
         publisher = new ShardPublisher(parts);
-        guard = new RequestGuard(context.lane(), appender::appendCount);
+        guard = new RequestGuard(context.lane(), appender::isInDoubt);
         requests = new RequestProcessor(
                 context,
                 services.leadership(),

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.send;
+
 import io.trijet.broker.send.SendRules.Decision;
-import io.trijet.storage.index.QueueKey;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import io.trijet.protocol.message.MessageDraft;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.message.RecallHandle;
+import io.trijet.storage.index.QueueKey;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The messages of a valid send, which take `bytes` in the log. They are destined for queue `queueId` of the accepted
 /// topic, but a delayed or half message is first stored in a system topic.
@@ -28,7 +29,9 @@ record AcceptedSend(Decision.Accept accept, int queueId, List<MessageDraft> draf
     /// Returns the message's unique key. A batch has no transaction id.
     @Nullable
     String transactionId() {
-        return drafts.size() == 1 ? first().properties().get(PropertyNames.UNIQUE_KEY).orElse(null) : null;
+        return drafts.size() == 1
+                ? first().properties().get(PropertyNames.UNIQUE_KEY).orElse(null)
+                : null;
     }
 
     /// Returns the recall handle, or null. As in RocketMQ, only a message with its own delivery time can be recalled,

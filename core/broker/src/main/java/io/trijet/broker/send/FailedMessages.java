@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.send;
+
 import io.trijet.broker.send.SendRules.Decision;
-import io.trijet.shard.message.MessageWriter;
-import java.util.List;
-import io.trijet.protocol.message.MessageProperties;
-import io.trijet.shard.timer.WaitingMessage;
 import io.trijet.protocol.message.MessageDraft;
+import io.trijet.protocol.message.MessageProperties;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.name.Names;
+import io.trijet.shard.message.MessageWriter;
+import io.trijet.shard.timer.WaitingMessage;
+import java.util.List;
 
 /// The properties of retries and dead letters. Pure.
 final class FailedMessages {

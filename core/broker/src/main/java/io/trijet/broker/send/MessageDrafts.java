@@ -1,18 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.send;
-import io.trijet.broker.send.RejectedSends.Reason;
-import io.trijet.protocol.message.MalformedMessageException;
 
+import io.trijet.broker.send.RejectedSends.Reason;
 import io.trijet.broker.send.SendRules.Decision;
 import io.trijet.environment.Clock;
 import io.trijet.protocol.Limits;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.message.BatchBody;
+import io.trijet.protocol.message.MalformedMessageException;
 import io.trijet.protocol.message.MessageDraft;
 import io.trijet.protocol.message.MessageProperties;
-import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.message.WireHost;
-import io.trijet.protocol.name.Names;
 import io.trijet.shard.timer.WaitingMessage;
 import io.trijet.shard.transaction.HalfMessages;
 import java.util.ArrayList;
@@ -58,7 +56,9 @@ final class MessageDrafts {
     }
 
     private static MessageDraft scheduled(MessageDraft message, Decision.Accept accept) throws IllegalMessageException {
-        return accept.schedule().isEmpty() ? message : checked(WaitingMessage.of(message, accept.schedule().get()));
+        return accept.schedule().isEmpty()
+                ? message
+                : checked(WaitingMessage.of(message, accept.schedule().get()));
     }
 
     private List<BatchBody.Part> split(Request.Send send) throws IllegalMessageException {
@@ -69,7 +69,8 @@ final class MessageDrafts {
         }
     }
 
-    private List<MessageDraft> batch(Request.Send send, WireHost bornHost, Decision.Accept accept, int queueId) throws IllegalMessageException {
+    private List<MessageDraft> batch(Request.Send send, WireHost bornHost, Decision.Accept accept, int queueId)
+            throws IllegalMessageException {
         var parts = split(send);
         var drafts = new ArrayList<MessageDraft>(parts.size());
         long nowMillis = clock.wallMillis();
@@ -83,7 +84,8 @@ final class MessageDrafts {
     }
 
     private static MessageDraft draft(
-            Request.Send send, WireHost bornHost, String topic, int queueId, BatchBody.Part part) throws IllegalMessageException {
+            Request.Send send, WireHost bornHost, String topic, int queueId, BatchBody.Part part)
+            throws IllegalMessageException {
         return checked(new MessageDraft(
                 topic,
                 queueId,

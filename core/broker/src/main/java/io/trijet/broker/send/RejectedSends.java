@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.send;
-import org.jspecify.annotations.Nullable;
-import io.trijet.broker.send.SendRules.Decision;
-import io.trijet.shard.request.Exchange;
 
+import io.trijet.broker.send.SendRules.Decision;
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.Meter;
+import io.trijet.shard.request.Exchange;
 import io.trijet.shard.view.NodeView;
 import java.util.EnumMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// Counts the send requests rejected by a rule, by reason. A one-way sender gets no response, so only these counters
 /// show that its messages are lost.
@@ -62,7 +62,8 @@ final class RejectedSends {
 
     void describe(NodeView.Builder view) {
         for (var reason : Reason.values())
-            if (reason.metric != null) view.counter(NodeView.REJECTED_SENDS + reason.word, counts.getOrDefault(reason, 0L));
+            if (reason.metric != null)
+                view.counter(NodeView.REJECTED_SENDS + reason.word, counts.getOrDefault(reason, 0L));
         view.counter(NodeView.REJECTED_SENDS + "oneWay", oneWay);
     }
 }

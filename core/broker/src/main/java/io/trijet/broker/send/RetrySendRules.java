@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.send;
+
 import io.trijet.broker.send.SendRules.Decision;
-import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.Permission;
+import io.trijet.protocol.Request;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.name.Names;
 import io.trijet.shard.timer.DelayRules;
 import org.jspecify.annotations.Nullable;
-import io.trijet.protocol.Permission;
-import io.trijet.protocol.body.GroupConfig;
-import io.trijet.protocol.name.Names;
-import io.trijet.protocol.Request;
 
 /// Decides whether a message that is sent to a retry topic is retried or dead-lettered, and when. Pure.
 ///

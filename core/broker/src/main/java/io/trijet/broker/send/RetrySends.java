@@ -1,29 +1,31 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.send;
-import io.trijet.controller.group.SubscriptionGroups;
-import io.trijet.shard.message.MessageWriter;
-import io.trijet.protocol.Response;
-import org.jspecify.annotations.Nullable;
-import io.trijet.shard.request.Completion;
-import io.trijet.environment.ColdReadException;
-import java.util.function.Predicate;
+
 import io.trijet.broker.send.SendRules.Decision;
-import io.trijet.shard.topic.BrokerTopics;
-import io.trijet.protocol.name.Names;
-import io.trijet.environment.Meter;
-import java.util.List;
-import io.trijet.shard.append.Write;
-import io.trijet.shard.request.Exchange;
-import io.trijet.protocol.Request;
-import io.trijet.protocol.message.WireHost;
 import io.trijet.cluster.BrokerMetric;
+import io.trijet.controller.group.SubscriptionGroups;
+import io.trijet.environment.ColdReadException;
+import io.trijet.environment.Meter;
+import io.trijet.protocol.Request;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.message.WireHost;
+import io.trijet.protocol.name.Names;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.append.AppendListener;
+import io.trijet.shard.append.Write;
+import io.trijet.shard.message.MessageWriter;
+import io.trijet.shard.request.Completion;
+import io.trijet.shard.request.Exchange;
+import io.trijet.shard.topic.BrokerTopics;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Handles sends to a consumer group's retry topic: messages that its consumers have failed to process, which become
 /// retries or dead letters, and an operator's redrives of dead letters.
 ///
-/// Owned by the shard's lane. The limits on delayed messages and on the indexes' memory do not apply, because a rejected
+/// Owned by the shard's lane. The limits on delayed messages and on the indexes' memory do not apply, because a
+/// rejected
 /// retry would stay with its consumer and block the queue.
 public final class RetrySends {
     /// The shard components that only retries need. `isConsumedInOrder` takes the name of a consumer group.
@@ -37,7 +39,8 @@ public final class RetrySends {
             Meter meter) {}
 
     /// A request. If it was a send-back, `bornHost` is the original producer's address; otherwise it is null.
-    private record Arrival(Request.Send send, Exchange exchange, @Nullable WireHost bornHost) {
+    private record Arrival(
+            Request.Send send, Exchange exchange, @Nullable WireHost bornHost) {
         boolean isSentBack() {
             return bornHost != null;
         }
@@ -55,13 +58,15 @@ public final class RetrySends {
         }
 
         /// Returns the kind of write. It is a `RETRY` if a consumer commits past the original message unless it gets
-        /// an error, and repeats that commit at the next leader. The Java client falls back to a plain send, and
+        /// an error, and repeats that commit at the next leader. The Java client falls back to a plain send,
+        and
         /// ignores its status. A version 5 session likewise repeats its acknowledgement, and the original of a
         /// `StrayRetries` can be in another shard's log.
         Write write() {
             if (isRedrive()) return Write.SEND;
             var submission = exchange.request().submission();
-            boolean isOwnSendBack = isSentBack() && submission != null && submission.principal().isEmpty();
+            boolean isOwnSendBack =
+                    isSentBack() && submission != null && submission.principal().isEmpty();
             return isOwnSendBack ? Write.OWN_SEND_BACK : Write.RETRY;
         }
     }
@@ -90,7 +95,8 @@ public final class RetrySends {
         var facts = shared.admission.factsFor(arrival.send, arrival.write());
         switch (RetrySendRules.decide(arrival.send, facts, groupOf(arrival))) {
             case Decision.Reject rejection -> reject(rejection, arrival);
-            case Decision.Accept accept when writer.awaitsTopic(accept) ->
+            case Decision.Accept accept
+            when writer.awaitsTopic(accept) ->
                 writer.createTopic(arrival.send, accept, arrival.exchange, kept -> take(arrival.with(kept)));
             case Decision.Accept accept when arrival.isRedrive() -> redrive(arrival, accept);
             case Decision.Accept accept -> build(arrival, accept);
@@ -153,7 +159,8 @@ public final class RetrySends {
 
     private AppendListener answer(Arrival arrival, AcceptedSend accepted, MessageWriter.Stored stored) {
         var exchange = arrival.exchange;
-        if (arrival.isSentBack()) return new Completion(arrival.write(), exchange, () -> exchange.answer(Response.ok()));
+        if (arrival.isSentBack())
+            return new Completion(arrival.write(), exchange, () -> exchange.answer(Response.ok()));
         var answer = writer.answer(exchange, accepted, stored);
         return arrival.isRedrive() ? answer : new Completion(arrival.write(), exchange, answer);
     }

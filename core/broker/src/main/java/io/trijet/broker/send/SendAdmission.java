@@ -1,27 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.send;
-import io.trijet.shard.message.MessageWriter;
+
 import io.trijet.broker.send.RejectedSends.Reason;
-import org.jspecify.annotations.Nullable;
-import io.trijet.shard.ShardContext;
-import io.trijet.shard.index.IndexAdmission;
 import io.trijet.broker.send.SendRules.Decision;
 import io.trijet.broker.topic.TopicCreator;
-import io.trijet.shard.topic.BrokerTopics;
-import io.trijet.shard.log.DiskMonitor;
-import io.trijet.shard.timer.Timers;
-import io.trijet.shard.transaction.PendingTransactions;
-import io.trijet.shard.leader.ShardLeadership;
-import io.trijet.protocol.message.MessageDraft;
-import io.trijet.shard.append.Write;
-import io.trijet.protocol.Request;
-import io.trijet.shard.transaction.HalfMessages;
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.cluster.config.Limit;
-import io.trijet.replication.FeatureLevel;
-import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.Request;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.message.MessageDraft;
+import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.site.NodeSite;
+import io.trijet.shard.ShardContext;
+import io.trijet.shard.append.Write;
+import io.trijet.shard.index.IndexAdmission;
+import io.trijet.shard.leader.ShardLeadership;
+import io.trijet.shard.log.DiskMonitor;
+import io.trijet.shard.message.MessageWriter;
+import io.trijet.shard.timer.Timers;
+import io.trijet.shard.topic.BrokerTopics;
+import io.trijet.shard.transaction.HalfMessages;
+import io.trijet.shard.transaction.PendingTransactions;
+import org.jspecify.annotations.Nullable;
 
 /// Finds out whether the shard can store a send now: its leadership, topics, limits and capacity.
 ///
@@ -78,18 +79,23 @@ public final class SendAdmission {
     private Decision.@Nullable Reject unavailability(Write write) {
         var leadership = parts.leadership;
         if (!leadership.isHere()) return unavailable(leadership.rejection());
-        if (!leadership.admits(write)) return unavailable("a retry cannot be stored while no slave is in sync; try again");
+        if (!leadership.admits(write))
+            return unavailable("a retry cannot be stored while no slave is in sync; try again");
         var full = parts.disk.rejection(0);
         if (full != null) return Decision.Reject.of(full, Reason.OTHER);
         if (!parts.site.needsTwoZones() || leadership.waivesZones()) return null;
-        return parts.site.rejection(context::hasReplicaOn).map(SendAdmission::unavailable).orElse(null);
+        return parts.site
+                .rejection(context::hasReplicaOn)
+                .map(SendAdmission::unavailable)
+                .orElse(null);
     }
 
     private static Decision.Reject unavailable(String why) {
         return new Decision.Reject(ResponseCode.SERVICE_NOT_AVAILABLE, why);
     }
 
-    /// Returns the rejection if a producer's message would wait for its transaction or its time, and too many others do.
+    /// Returns the rejection if a producer's message would wait for its transaction or its time, and too many others
+    /// do.
     Decision.@Nullable Reject backlogRejection(Request.Send send, Decision.Accept accept) {
         if (SendRules.isHalf(send)) return halfRejection();
         if (accept.schedule().isEmpty()) return null;

@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.send;
-import io.trijet.protocol.Result;
-import io.trijet.shard.message.MessageWriter;
-import io.trijet.shard.append.WriteResult;
+
 import io.trijet.protocol.ResponseCode;
-import io.trijet.shard.append.AppendListener;
-import org.jspecify.annotations.Nullable;
-import java.util.ArrayList;
+import io.trijet.protocol.Result;
 import io.trijet.protocol.message.MessageId;
-import io.trijet.shard.append.Write;
+import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.append.AppendOutcome;
+import io.trijet.shard.append.Write;
+import io.trijet.shard.append.WriteResult;
+import io.trijet.shard.message.MessageWriter;
 import io.trijet.shard.request.Exchange;
+import java.util.ArrayList;
+import org.jspecify.annotations.Nullable;
 
 /// Responds to a producer once the outcome of its messages is known. Message ids are created for the response.
 ///

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.send;
-import io.trijet.protocol.Response;
 
 import io.trijet.cluster.config.DelayLimits;
 import io.trijet.protocol.Limits;
 import io.trijet.protocol.NameRules;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.Request;
+import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
-import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.message.Delay;
 import io.trijet.protocol.message.MessageProperties;
@@ -18,7 +17,6 @@ import io.trijet.protocol.name.Names;
 import io.trijet.shard.timer.DelayRules;
 import io.trijet.shard.timer.Schedule;
 import io.trijet.shard.timer.WaitingMessage;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
@@ -90,7 +88,8 @@ public final class SendRules {
         if (facts.rejection() != null) return facts.rejection();
         var fault = NameRules.validateTopic(send.topic(), facts.limits());
         if (fault.isPresent())
-            return new Decision.Reject(ResponseCode.INVALID_PARAMETER, fault.get().message());
+            return new Decision.Reject(
+                    ResponseCode.INVALID_PARAMETER, fault.get().message());
         if (!Names.isForbiddenForProducers(send.topic())) return null;
         return new Decision.Reject(
                 ResponseCode.NO_PERMISSION, "topic " + send.topic() + " is a system topic; send to another topic");
@@ -175,7 +174,8 @@ public final class SendRules {
         var delay = Delay.of(send.properties(), facts.nowMillis());
         var fault = DelayRules.fault(delay, facts.delays(), facts.nowMillis());
         if (fault.isPresent())
-            return new Decision.Reject(ResponseCode.MESSAGE_ILLEGAL, fault.get().reason(), RejectedSends.Reason.DELAYED);
+            return new Decision.Reject(
+                    ResponseCode.MESSAGE_ILLEGAL, fault.get().reason(), RejectedSends.Reason.DELAYED);
         if (delay.equals(Delay.NONE)) return accept;
         if (facts.tooNew() != null)
             return new Decision.Reject(ResponseCode.MESSAGE_ILLEGAL, facts.tooNew(), RejectedSends.Reason.DELAYED);

@@ -1,21 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.send;
-import java.util.function.Consumer;
-import io.trijet.shard.message.MessageWriter;
-import io.trijet.shard.ShardContext;
-import io.trijet.shard.statistics.TrafficCounters;
+
 import io.trijet.broker.send.SendRules.Decision;
 import io.trijet.broker.topic.TopicCreator;
-import io.trijet.shard.statistics.TrafficStatistics;
-import java.util.function.Function;
-import io.trijet.environment.Meter;
-import java.util.List;
-import io.trijet.protocol.message.MessageDraft;
-import io.trijet.shard.request.Exchange;
-import io.trijet.protocol.Request;
 import io.trijet.cluster.BrokerMetric;
-import io.trijet.shard.append.AppendListener;
+import io.trijet.environment.Meter;
 import io.trijet.protocol.HeapBytes;
+import io.trijet.protocol.Request;
+import io.trijet.protocol.message.MessageDraft;
+import io.trijet.shard.ShardContext;
+import io.trijet.shard.append.AppendListener;
+import io.trijet.shard.message.MessageWriter;
+import io.trijet.shard.request.Exchange;
+import io.trijet.shard.statistics.TrafficCounters;
+import io.trijet.shard.statistics.TrafficStatistics;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// The steps that the sends of producers and those to retry topics have in common: from an accepted request to its
 /// messages, and from their append to the response and the counters.
@@ -67,7 +68,10 @@ final class SendWriter {
     /// Appends the messages as one record. The listener that `answer` returns is notified of its outcome.
     void append(AcceptedSend send, Function<MessageWriter.Stored, AppendListener> answer) {
         writer.appendReporting(
-                send.storedIn(), send.drafts(), (int) send.bytes(), send.accept().isNew() ? answer.andThen(writer::untilServed) : answer);
+                send.storedIn(),
+                send.drafts(),
+                (int) send.bytes(),
+                send.accept().isNew() ? answer.andThen(writer::untilServed) : answer);
     }
 
     /// Appends a redriven copy and, after it, its `RedriveMark`. The listener is notified of the mark's outcome.

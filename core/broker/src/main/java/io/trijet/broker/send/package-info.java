@@ -2,7 +2,8 @@
 /// Sends: a request is validated, appended as one record, and acknowledged when the record is committed.
 ///
 /// Start with `SendHandler`. `SendRules` decides what is accepted, `SendAdmission` whether there is room for it,
-/// `MessageDrafts` builds what is stored, and `SendWriter` appends it. Retries, dead letters and redrives take their own
+/// `MessageDrafts` builds what is stored, and `SendWriter` appends it. Retries, dead letters and redrives take their
+/// own
 /// path, from `RetrySends`. Nothing here depends on pulls or pops.
 @NullMarked
 package io.trijet.broker.send;

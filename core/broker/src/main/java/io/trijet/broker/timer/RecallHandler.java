@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.timer;
-import io.trijet.shard.request.Completion;
-import io.trijet.shard.append.Write;
 
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.CachedReads;
@@ -16,9 +14,11 @@ import io.trijet.protocol.message.StoredMessage;
 import io.trijet.protocol.name.Names;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
+import io.trijet.shard.append.Write;
 import io.trijet.shard.feature.Feature;
 import io.trijet.shard.index.MessageKeys;
 import io.trijet.shard.leader.ShardLeadership;
+import io.trijet.shard.request.Completion;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.request.RequestSteps;

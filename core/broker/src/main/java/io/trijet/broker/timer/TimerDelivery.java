@@ -1,35 +1,31 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.timer;
-import io.trijet.shard.leader.ShardLeadership;
-import io.trijet.environment.Scope;
-import io.trijet.environment.Job.Next;
-import io.trijet.environment.Job;
 
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
-import io.trijet.environment.Lane;
+import io.trijet.environment.Job;
+import io.trijet.environment.Job.Next;
 import io.trijet.environment.ReadPriority;
+import io.trijet.environment.Scope;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.message.MessageDraft;
 import io.trijet.replication.Leadership;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.feature.Feature;
+import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.statistics.TrafficCounters;
 import io.trijet.shard.timer.Timers;
 import io.trijet.shard.timer.WaitingMessage;
 import io.trijet.shard.view.SummedGauges;
-import io.trijet.storage.Log;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.index.TimerKey;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,24 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.timer;
-import java.util.Objects;
-import io.trijet.environment.Job.Next;
-import io.trijet.environment.Job;
 
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
+import io.trijet.environment.Job;
+import io.trijet.environment.Job.Next;
 import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.log.DelayedSpace;
-import io.trijet.storage.Log;
 import io.trijet.storage.index.TimerIndex;
 import io.trijet.storage.index.TimerKey;
 import io.trijet.storage.index.TimerScan;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Protects pending delayed messages from log retention: those in the oldest part of the log are appended again.
@@ -46,7 +44,8 @@ final class TimerRoller {
         space = log.space();
         this.index = index;
         this.writer = writer;
-        copying = Job.inEach(log.leadership()::termScope, "copying delayed messages", ReadPriority.BACKGROUND, this::step)
+        copying = Job.inEach(
+                        log.leadership()::termScope, "copying delayed messages", ReadPriority.BACKGROUND, this::step)
                 .readingAhead(() -> context.tuned(READ_AHEAD_BYTES));
     }
 

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.timer;
-import io.trijet.shard.append.Write;
 
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
@@ -12,6 +11,7 @@ import io.trijet.protocol.message.MessageDraft;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.message.StoredMessage;
 import io.trijet.shard.append.AppendListener;
+import io.trijet.shard.append.Write;
 import io.trijet.shard.message.MessageWriter;
 import io.trijet.shard.timer.WaitingMessage;
 import io.trijet.storage.index.QueueKey;

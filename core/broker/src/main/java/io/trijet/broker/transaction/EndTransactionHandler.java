@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.transaction;
-import io.trijet.shard.request.Completion;
-import io.trijet.shard.append.Write;
-import io.trijet.environment.Job.Next;
-import io.trijet.environment.Job;
 
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
+import io.trijet.environment.Job;
+import io.trijet.environment.Job.Next;
 import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.Request;
@@ -20,10 +18,12 @@ import io.trijet.replication.Leadership;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.append.AppendOutcome;
+import io.trijet.shard.append.Write;
 import io.trijet.shard.feature.Feature;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.message.MessageFinder.Found;
 import io.trijet.shard.message.MessageWriter;
+import io.trijet.shard.request.Completion;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.transaction.HalfMessages;

@@ -1,22 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.transaction;
-import io.trijet.protocol.message.StoredMessage;
-import java.util.Collections;
-import java.util.Iterator;
-import java.util.ArrayDeque;
-import io.trijet.environment.Tunable;
-import io.trijet.environment.ReadPriority;
-import io.trijet.environment.ColdReadException;
-import io.trijet.environment.CachedReads;
-import io.trijet.environment.Job.Next;
-import io.trijet.environment.Job;
 
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
+import io.trijet.environment.Job;
+import io.trijet.environment.Job.Next;
+import io.trijet.environment.ReadPriority;
+import io.trijet.environment.Tunable;
+import io.trijet.protocol.message.StoredMessage;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.feature.Feature;
-import io.trijet.shard.request.RequestSteps;
 import io.trijet.shard.transaction.HalfMessages;
 import io.trijet.shard.transaction.PendingTransaction;
 import io.trijet.shard.transaction.PendingTransactions;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Iterator;
 
 /// Reads the topics of the undecided transactions that were loaded from a saved index, which has only their positions.
 ///

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.transaction;
-import io.trijet.shard.append.Write;
 
 import io.trijet.broker.transaction.TransactionLists.Lookup;
 import io.trijet.cluster.activity.NodeEvents;
@@ -16,6 +15,7 @@ import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.LevelTooLow;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendOutcome;
+import io.trijet.shard.append.Write;
 import io.trijet.shard.feature.Feature;
 import io.trijet.shard.request.ArrivedRequest;
 import io.trijet.shard.request.Exchange;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.transaction;
-import io.trijet.environment.Scope;
 
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Meter;
+import io.trijet.environment.Scope;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.body.Drop;
 import io.trijet.protocol.body.DropReason;
@@ -21,7 +21,6 @@ import io.trijet.shard.transaction.PendingTransactions;
 import io.trijet.storage.index.QueueKey;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -29,7 +29,7 @@ public final class Appender {
     private final Lane lane;
     private final long timeoutNanos;
     private final AppendLatency commitLatency;
-    private long appendCount;
+    private int unfinishedCount;
     private long term;
     private long leadsFrom;
     private long topicDeletionEnd;
@@ -91,9 +91,10 @@ public final class Appender {
         topicDeletionEnd = recordEnd;
     }
 
-    /// Returns the number of appends started, whether or not they completed.
-    public long appendCount() {
-        return appendCount;
+    /// Returns true while an append has begun and not finished. If an exception ends it there, the log and the state
+    /// in memory may disagree.
+    public boolean isInDoubt() {
+        return unfinishedCount > 0;
     }
 
     /// Blocks or unblocks appends. Used during a leadership transfer.
@@ -122,9 +123,17 @@ public final class Appender {
     /// Appends one record and returns its end. The caller has checked `isOpen` and, for clients' records,
     /// `PendingAppends.hasRoom`. The listener is never called before this returns.
     public long append(RecordKind kind, int payloadBytes, Log.Payload payload, AppendListener waiter) {
+        long end = beginAppend(kind, payloadBytes, payload, waiter);
+        finishAppend();
+        return end;
+    }
+
+    /// Like `append`, for a record that the caller then applies to the state in memory, before it calls
+    /// `finishAppend`.
+    public long beginAppend(RecordKind kind, int payloadBytes, Log.Payload payload, AppendListener waiter) {
         assert lane.isCurrent();
         assert isOpen() : "append while not the leader";
-        appendCount++;
+        unfinishedCount++;
         long end;
         try {
             end = log.append(kind, term, payloadBytes, payload);
@@ -136,6 +145,11 @@ public final class Appender {
         if (replication.acknowledgement() == Acknowledgement.STORED_ONLY) reportStoredOnlyLater();
         setAlarm();
         return end;
+    }
+
+    public void finishAppend() {
+        assert unfinishedCount > 0 : "no append has begun";
+        unfinishedCount--;
     }
 
     /// Notifies `waiter` of the outcome of all records appended so far; immediately if they are already committed,

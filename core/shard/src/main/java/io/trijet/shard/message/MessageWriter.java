@@ -188,8 +188,9 @@ public final class MessageWriter {
         assert payloadBytes == payloadBytes(drafts) : payloadBytes + " is not " + payloadBytes(drafts);
         long first = nextOffsets.next(queue);
         var stored = new Stored(drafts, first, appender.nextTimestamp(), storeHost, shardBase);
-        appender.append(RecordKind.MESSAGES, payloadBytes, stored, waiter.apply(stored));
+        appender.beginAppend(RecordKind.MESSAGES, payloadBytes, stored, waiter.apply(stored));
         nextOffsets.advance(queue, first, drafts.size());
+        appender.finishAppend();
         return stored;
     }
 }

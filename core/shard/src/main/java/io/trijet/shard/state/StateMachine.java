@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.state;
-import io.trijet.protocol.ResponseCode;
-import io.trijet.protocol.Response;
 
 import io.trijet.cluster.config.Limit;
 import io.trijet.cluster.config.NodeConfig;
@@ -9,6 +7,8 @@ import io.trijet.environment.Clock;
 import io.trijet.environment.Lane;
 import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.Drop;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
@@ -112,8 +112,10 @@ public final class StateMachine {
     public Optional<Response> fault(StateChange change) {
         int bytes = StateChangeCodec.encode(change).length;
         if (bytes <= maxChangeBytes) return Optional.empty();
-        return Optional.of(Response.reject(ResponseCode.INVALID_PARAMETER, "the change needs " + bytes + " bytes in the log; the maximum is " + maxChangeBytes
-                + ": split the request"));
+        return Optional.of(Response.reject(
+                ResponseCode.INVALID_PARAMETER,
+                "the change needs " + bytes + " bytes in the log; the maximum is " + maxChangeBytes
+                        + ": split the request"));
     }
 
     /// Returns the error response if storing the group's offsets in these queues would exceed a limit. Returns empty
@@ -255,13 +257,14 @@ public final class StateMachine {
             appendRecord(halves.getLast(), whenKnown);
             return;
         }
-        long end = appender.append(
+        long end = appender.beginAppend(
                 RecordKind.STATE,
                 payload.length,
                 (target, _) -> MemorySegment.copy(payload, 0, target, ValueLayout.JAVA_BYTE, 0, payload.length),
                 whenKnown);
         if (!StateChangeCodec.deletedTopics(MemorySegment.ofArray(payload)).isEmpty()) appender.topicDeleted(end);
         history.apply(end, change, payload.length);
+        appender.finishAppend();
         account();
     }
 

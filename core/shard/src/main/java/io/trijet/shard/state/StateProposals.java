@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.state;
-import io.trijet.shard.request.Completion;
-import io.trijet.shard.append.Write;
 
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
@@ -9,7 +7,9 @@ import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.append.AppendOutcome;
 import io.trijet.shard.append.Appender;
 import io.trijet.shard.append.PendingAppends;
+import io.trijet.shard.append.Write;
 import io.trijet.shard.leader.ShardLeadership;
+import io.trijet.shard.request.Completion;
 import io.trijet.shard.request.Exchange;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.transaction;
-import io.trijet.protocol.ResponseCode;
 
 import io.trijet.protocol.Push;
 import io.trijet.protocol.PushToClient;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.message.MessageDraft;
 import io.trijet.protocol.message.MessageProperties;

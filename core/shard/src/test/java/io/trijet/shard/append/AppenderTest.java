@@ -54,7 +54,7 @@ final class AppenderTest {
 
         runMillis(150);
         assertThat(outcomes).containsExactly(AppendOutcome.SAFE, AppendOutcome.SAFE);
-        assertThat(appender.appendCount()).isOne();
+        assertThat(appender.isInDoubt()).isFalse();
     }
 
     @Test
