@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.send;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 import io.trijet.broker.send.SendRules.Decision;
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.controller.group.SubscriptionGroups;
-import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Meter;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.Response;
@@ -57,11 +58,10 @@ public final class RetrySends {
             return new Arrival(other, exchange, bornHost);
         }
 
-        /// Returns the kind of write. It is a `RETRY` if a consumer commits past the original message unless it gets
-        /// an error, and repeats that commit at the next leader. The Java client falls back to a plain send,
-        and
-        /// ignores its status. A version 5 session likewise repeats its acknowledgement, and the original of a
-        /// `StrayRetries` can be in another shard's log.
+        /// Returns the kind of write. It is a `RETRY` if a consumer commits past the original message unless it
+        /// gets an error, and repeats that commit at the next leader. The Java client falls back to a plain send,
+        /// and ignores its status. A version 5 session likewise repeats its acknowledgement. The original of a
+        /// stray retry can be in another shard's log.
         Write write() {
             if (isRedrive()) return Write.SEND;
             var submission = exchange.request().submission();
@@ -83,24 +83,43 @@ public final class RetrySends {
 
     /// Handles a client's own send to a retry topic. Consumers make one if their send-back request has failed.
     void send(Request.Send send, Exchange exchange) {
-        take(new Arrival(send, exchange, null));
+        if (RedriveGuard.isRedrive(send)) redrive(new Arrival(SendWriter.withOwnBody(send), exchange, null));
+        else retry(new Arrival(send, exchange, null));
     }
 
     /// Handles a message that a consumer could not process, as a send to its group's retry topic.
     public void sendBack(Request.Send send, WireHost bornHost, Exchange exchange) {
-        take(new Arrival(send, exchange, bornHost));
+        retry(new Arrival(send, exchange, bornHost));
     }
 
-    private void take(Arrival arrival) {
+    private void retry(Arrival arrival) {
+        validate(arrival, this::retry).ifPresent(accept -> build(arrival, accept));
+    }
+
+    /// Stores the copy of a dead letter unless the log has one. The search may have to wait for the disk.
+    private void redrive(Arrival arrival) {
+        var exchange = arrival.exchange;
+        exchange.steps().retaining(arrival.send.body()::byteSize).run(() -> {
+            var accept = validate(arrival, this::redrive);
+            if (accept.isEmpty()) return;
+            parts.redrives
+                    .rejection(arrival.send, exchange)
+                    .ifPresentOrElse(exchange::answer, () -> build(arrival, accept.get()));
+        });
+    }
+
+    /// Returns where the message goes. Returns empty if it was rejected, or goes to `again` once its topic exists.
+    private Optional<Decision.Accept> validate(Arrival arrival, Consumer<Arrival> again) {
         var facts = shared.admission.factsFor(arrival.send, arrival.write());
         switch (RetrySendRules.decide(arrival.send, facts, groupOf(arrival))) {
             case Decision.Reject rejection -> reject(rejection, arrival);
-            case Decision.Accept accept
-            when writer.awaitsTopic(accept) ->
-                writer.createTopic(arrival.send, accept, arrival.exchange, kept -> take(arrival.with(kept)));
-            case Decision.Accept accept when arrival.isRedrive() -> redrive(arrival, accept);
-            case Decision.Accept accept -> build(arrival, accept);
+            case Decision.Accept accept when writer.awaitsTopic(accept) ->
+                writer.createTopic(arrival.send, accept, arrival.exchange, kept -> again.accept(arrival.with(kept)));
+            case Decision.Accept accept -> {
+                return Optional.of(accept);
+            }
         }
+        return Optional.empty();
     }
 
     private RetrySendRules.@Nullable Group groupOf(Arrival arrival) {
@@ -113,17 +132,6 @@ public final class RetrySends {
                 parts.topics.find(Names.deadLetterTopic(name)),
                 parts.groups.isKnown(name),
                 !arrival.isSentBack() && parts.isConsumedInOrder.test(name));
-    }
-
-    private void redrive(Arrival arrival, Decision.Accept accept) {
-        try {
-            parts.redrives
-                    .rejection(arrival.send, arrival.exchange)
-                    .ifPresentOrElse(arrival.exchange::answer, () -> build(arrival, accept));
-        } catch (ColdReadException cold) {
-            var kept = arrival.with(SendWriter.withOwnBody(arrival.send));
-            arrival.exchange.steps().retaining(kept.send.body()::byteSize).load(cold, () -> take(kept));
-        }
     }
 
     private void build(Arrival arrival, Decision.Accept accept) {
