@@ -253,9 +253,8 @@ final class FailedRequestsTest implements Meter {
                 .isEqualTo("3");
     }
 
-    @Test
-    void an_exception_in_the_response_to_a_send_closes_only_its_connection() {
-        var fields = Fields.builder()
+    private static Fields sendFields() {
+        return Fields.builder()
                 .add("producerGroup", "p")
                 .add("topic", "T")
                 .add("defaultTopic", "TBW102")
@@ -265,8 +264,11 @@ final class FailedRequestsTest implements Meter {
                 .add("bornTimestamp", 1)
                 .add("flag", 0)
                 .build();
+    }
 
-        assertAnswerFailsAlone(RequestCode.SEND_MESSAGE, fields);
+    @Test
+    void an_exception_in_the_response_to_a_send_closes_only_its_connection() {
+        assertAnswerFailsAlone(RequestCode.SEND_MESSAGE, sendFields());
 
         assertThat(TestClient.field(client(0).sendMessage("T", "third"), "queueOffset"))
                 .isEqualTo("2");
@@ -275,13 +277,14 @@ final class FailedRequestsTest implements Meter {
     @Test
     void an_exception_in_the_middle_of_an_append_ends_the_node() {
         behaveAsAServer();
-        faults.put(StorageMetric.SEGMENTS_CREATED, FailedRequestsTest::bug);
-        var client = client(0);
-
-        for (int i = 0; i < 100 && fatal.isEmpty(); i++) {
-            int send = client.sendMessage("T", 0, "x".repeat(16_000), MessageProperties.of(Map.of()));
-            cluster.until(() -> client.isAnswered(send) || !fatal.isEmpty());
-        }
+        var body = MemorySegment.ofArray(new byte[600_000]);
+        var send = new Frame(HeaderEncoding.JSON, RequestCode.SEND_MESSAGE, Language.JAVA, FrameCodec.VERSION, 1, 0, null, sendFields(), body);
+        // The second record does not fit into the log's buffer, so its append writes the first.
+        leader.machine.lane(TestCluster.SHARD).post(() -> {
+            faults.put(StorageMetric.WRITTEN_BYTES, FailedRequestsTest::bug);
+            for (int i = 0; i < 2; i++) leader.broker().handle(send, new BrokenConnection(), 0);
+        });
+        cluster.until(() -> !fatal.isEmpty());
 
         assertThat(fatal.getFirst()).isInstanceOf(UntrustedStateError.class);
         assertThat(survived).isEmpty();
