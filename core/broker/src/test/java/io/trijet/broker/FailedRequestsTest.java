@@ -278,7 +278,16 @@ final class FailedRequestsTest implements Meter {
     void an_exception_in_the_middle_of_an_append_ends_the_node() {
         behaveAsAServer();
         var body = MemorySegment.ofArray(new byte[600_000]);
-        var send = new Frame(HeaderEncoding.JSON, RequestCode.SEND_MESSAGE, Language.JAVA, FrameCodec.VERSION, 1, 0, null, sendFields(), body);
+        var send = new Frame(
+                HeaderEncoding.JSON,
+                RequestCode.SEND_MESSAGE,
+                Language.JAVA,
+                FrameCodec.VERSION,
+                1,
+                0,
+                null,
+                sendFields(),
+                body);
         // The second record does not fit into the log's buffer, so its append writes the first.
         leader.machine.lane(TestCluster.SHARD).post(() -> {
             faults.put(StorageMetric.WRITTEN_BYTES, FailedRequestsTest::bug);

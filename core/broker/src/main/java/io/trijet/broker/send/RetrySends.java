@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.send;
-import java.util.Optional;
-import java.util.function.Consumer;
 
 import io.trijet.broker.send.SendRules.Decision;
 import io.trijet.cluster.BrokerMetric;
@@ -19,6 +17,8 @@ import io.trijet.shard.request.Completion;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.topic.BrokerTopics;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +59,8 @@ public final class RetrySends {
         }
 
         /// Returns the kind of write. It is a `RETRY` if a consumer commits past the original message unless it
-        /// gets an error, and repeats that commit at the next leader. The Java client falls back to a plain send,
+        /// gets an error, and repeats that commit at the next leader. The Java client falls back to a plain
+        send,
         /// and ignores its status. A version 5 session likewise repeats its acknowledgement. The original of a
         /// stray retry can be in another shard's log.
         Write write() {
@@ -113,7 +114,8 @@ public final class RetrySends {
         var facts = shared.admission.factsFor(arrival.send, arrival.write());
         switch (RetrySendRules.decide(arrival.send, facts, groupOf(arrival))) {
             case Decision.Reject rejection -> reject(rejection, arrival);
-            case Decision.Accept accept when writer.awaitsTopic(accept) ->
+            case Decision.Accept accept
+            when writer.awaitsTopic(accept) ->
                 writer.createTopic(arrival.send, accept, arrival.exchange, kept -> again.accept(arrival.with(kept)));
             case Decision.Accept accept -> {
                 return Optional.of(accept);
