@@ -147,8 +147,7 @@ public final class ResetHandler implements Feature {
     private void propose(CatalogRequest.ResetOffset request, List<GroupOffset> targets, Exchange exchange) {
         var fault = machine.resetFault(
                 request.group(), targets.stream().map(GroupOffset::queue).toList());
-        fault.ifPresent(exchange::answer);
-        if (fault.isPresent()) return;
+        if (exchange.rejectIfPresent(fault)) return;
         rejectOvertaken(request, exchange);
         searching.remove(exchange);
         boolean isProposed = changes.proposeIgnoringBudget(

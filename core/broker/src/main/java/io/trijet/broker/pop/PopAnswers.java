@@ -80,7 +80,7 @@ final class PopAnswers {
     private void start(PendingPop pop, List<GroupOffset> starts, Runnable then) {
         var fault = machine.fault(
                 pop.request().group(), starts.stream().map(GroupOffset::queue).toList());
-        if (pop.exchange().rejectIfPresent(ResponseCode.SYSTEM_BUSY, fault)) return;
+        if (pop.exchange().rejectIfPresent(fault)) return;
         int from = 0;
         // Only the last record needs a listener: if an earlier one is rejected, so is the last.
         for (; starts.size() - from > maxStarts; from += maxStarts)

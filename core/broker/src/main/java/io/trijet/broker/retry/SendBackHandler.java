@@ -76,9 +76,10 @@ public final class SendBackHandler implements Feature {
             return;
         }
         waiting++;
+        var resume = exchange.resuming(() -> sendBack(request, exchange));
         context.after(WAIT_NANOS, () -> {
             waiting--;
-            exchange.guard(() -> sendBack(request, exchange));
+            resume.run();
         });
     }
 

@@ -76,25 +76,26 @@ public final class RecallHandler implements Feature {
             return;
         }
         // A recall may follow its send at once, and a send is acknowledged before it is indexed.
-        leadership.whenCertain(
-                () -> exchange.guard(() -> {
+        exchange.await(
+                leadership::whenCertain,
+                () -> {
                     // A leadership transfer may have begun meanwhile.
                     if (writer.isReady()) recallIndexed(request, exchange);
                     else exchange.reroute();
-                }),
+                },
                 () -> exchange.answer(leadership.notLeader()));
     }
 
     /// Searches the key index in steps, and then cancels the message in one task.
     private void recallIndexed(Request.RecallMessage request, Exchange exchange) {
         var handle = RecallHandle.decode(request.recallHandle());
-        if (isRejected(request, handle, exchange)) return;
+        if (exchange.rejectIfPresent(rejection(request, handle))) return;
         var key = MessageKeys.indexed(Names.TIMER_TOPIC, handle.orElseThrow().uniqueKey());
         long searchedUntil = keys.position();
         var search = keys.search(key, MAX_HITS, 0, Long.MAX_VALUE, 0);
         searchLog(search, exchange.steps(), () -> {
             // The message may have become due, or have been copied, since the search began.
-            if (isRejected(request, handle, exchange)) return;
+            if (exchange.rejectIfPresent(rejection(request, handle))) return;
             var hits = new LinkedHashSet<>(search.found());
             if (keys.position() > searchedUntil)
                 hits.addAll(CachedReads.attempt(() -> keys.queryFrom(key, MAX_HITS, searchedUntil)));
@@ -107,12 +108,6 @@ public final class RecallHandler implements Feature {
             if (hasMore) steps.yieldThen(() -> searchLog(search, steps, then));
             else steps.run(then);
         });
-    }
-
-    private boolean isRejected(Request.RecallMessage request, Optional<RecallHandle> handle, Exchange exchange) {
-        var rejection = rejection(request, handle);
-        rejection.ifPresent(exchange::answer);
-        return rejection.isPresent();
     }
 
     private Optional<Response> rejection(Request.RecallMessage request, Optional<RecallHandle> decoded) {

@@ -58,10 +58,12 @@ record TransactionAdministration(
         if (exchange.rejectIfPresent(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly)) return;
 
         Runnable notLeader = () -> exchange.answer(parts.leadership().notLeader());
-        Runnable guarded =
-                () -> exchange.guard(log.isReady() ? () -> exchange.steps().run(step) : notLeader);
+        Runnable next = () -> {
+            if (log.isReady()) exchange.steps().run(step);
+            else notLeader.run();
+        };
         // A step may append, which replication does not expect during its callback.
-        parts.leadership().whenCertain(() -> context.lane().post(guarded), notLeader);
+        exchange.await(parts.leadership()::whenCertain, () -> exchange.yieldThen(next), notLeader);
     }
 
     private void decide(DecideTransaction request, Exchange exchange) throws ColdReadException {

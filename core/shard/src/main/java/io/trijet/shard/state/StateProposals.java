@@ -85,10 +85,7 @@ public final class StateProposals {
         }
         var fault =
                 changes.stream().map(machine::fault).flatMap(Optional::stream).findFirst();
-        if (fault.isPresent()) {
-            exchange.answer(fault.get());
-            return false;
-        }
+        if (exchange.rejectIfPresent(fault)) return false;
         for (var before : changes.subList(0, changes.size() - 1)) machine.propose(before, AppendListener.NOBODY);
         boolean proposed = machine.propose(changes.getLast(), appender.untilServed(outcome -> {
             if (!outcome.isUnknown()) exchange.guard(() -> events.recordChanges(shown, exchange.request()));
