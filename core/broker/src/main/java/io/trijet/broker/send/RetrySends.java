@@ -58,11 +58,10 @@ public final class RetrySends {
             return new Arrival(other, exchange, bornHost);
         }
 
-        /// Returns the kind of write. It is a `RETRY` if a consumer commits past the original message unless it
-        /// gets an error, and repeats that commit at the next leader. The Java client falls back to a plain
-        send,
-        /// and ignores its status. A version 5 session likewise repeats its acknowledgement. The original of a
-        /// stray retry can be in another shard's log.
+        /// Returns the kind of write. It is a `RETRY` if a consumer commits past the original message
+        /// unless it gets an error, and repeats that commit at the next leader. The Java client falls
+        /// back to a plain send, and ignores its status. A version 5 session likewise repeats its
+        /// acknowledgement. The original of a stray retry can be in another shard's log.
         Write write() {
             if (isRedrive()) return Write.SEND;
             var submission = exchange.request().submission();

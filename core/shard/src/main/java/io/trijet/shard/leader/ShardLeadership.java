@@ -66,11 +66,6 @@ public final class ShardLeadership {
         return appender.admits(write, hasBacklogRoom);
     }
 
-    /// Returns whether this leader needs a replica to commit (`sync`), and has none that is in sync.
-    public boolean lacksReplica() {
-        return replication.acknowledgement() == Acknowledgement.STORED_ONLY;
-    }
-
     /// Returns whether the first record of the latest term is committed and indexed. Until then, a new or restarted
     /// leader may not know which records of earlier terms were already committed and visible to clients.
     public boolean isTermSafe() {
