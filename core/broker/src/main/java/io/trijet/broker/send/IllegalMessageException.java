@@ -4,8 +4,7 @@ package io.trijet.broker.send;
 import io.trijet.broker.send.SendRules.Decision;
 
 /// Thrown if a message is found to be invalid only after its batch is unpacked, or after the broker's own properties
-/// are
-/// added.
+/// are added.
 final class IllegalMessageException extends Exception {
     private static final long serialVersionUID = 1;
 

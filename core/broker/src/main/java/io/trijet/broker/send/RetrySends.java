@@ -26,8 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// retries or dead letters, and an operator's redrives of dead letters.
 ///
 /// Owned by the shard's lane. The limits on delayed messages and on the indexes' memory do not apply, because a
-/// rejected
-/// retry would stay with its consumer and block the queue.
+/// rejected retry would stay with its consumer and block the queue.
 public final class RetrySends {
     /// The shard components that only retries need. `isConsumedInOrder` takes the name of a consumer group.
     public record Parts(

@@ -6,7 +6,6 @@ import io.trijet.environment.NodeId;
 import io.trijet.environment.Scope;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
-import io.trijet.replication.Acknowledgement;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.Replication;
 import io.trijet.shard.ShardContext;
