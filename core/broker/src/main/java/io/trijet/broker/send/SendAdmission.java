@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.send;
+import io.trijet.replication.LevelTooLow;
 
 import io.trijet.broker.send.RejectedSends.Reason;
 import io.trijet.broker.send.SendRules.Decision;
@@ -72,7 +73,7 @@ public final class SendAdmission {
                 timers.limits(),
                 timers.index().pendingCount(),
                 settings.limits().count(Limit.MAX_DELAYED_MESSAGES),
-                parts.level.rejection("delayed and transactional messages").orElse(null),
+                parts.level.rejection("delayed and transactional messages").map(LevelTooLow::message).orElse(null),
                 timers.clock().wallMillis());
     }
 
@@ -86,7 +87,7 @@ public final class SendAdmission {
         if (!parts.site.needsTwoZones() || leadership.waivesZones()) return null;
         return parts.site
                 .rejection(context::hasReplicaOn)
-                .map(SendAdmission::unavailable)
+                .map(zones -> unavailable(zones.message()))
                 .orElse(null);
     }
 
