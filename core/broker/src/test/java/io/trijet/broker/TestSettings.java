@@ -5,11 +5,13 @@ import io.trijet.cluster.config.BrokerLimits;
 import io.trijet.cluster.config.Limit;
 import io.trijet.cluster.config.NodeConfig.Settings;
 import io.trijet.cluster.config.SettingsReader;
+import io.trijet.replication.FeatureLevel;
 import io.trijet.storage.Retention;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -39,6 +41,11 @@ final class TestSettings implements SettingsReader {
         return limit(name)
                 .map(Limit::key)
                 .orElseThrow(() -> new IllegalArgumentException("unknown key '" + name + "'"));
+    }
+
+    @Override
+    public int level(String key) {
+        return limit(key).map(Limit::liveLevel).orElse(OptionalInt.empty()).orElse(FeatureLevel.SETTINGS);
     }
 
     @Override

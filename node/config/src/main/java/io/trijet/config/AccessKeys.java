@@ -27,14 +27,14 @@ public final class AccessKeys {
                     "authentication",
                     "disabled",
                     "disabled, permissive (only log violations) or enforcing (clients need a user with permissions)",
-                    text -> Keys.choice(AccessMode.class, text))
+                    text -> KeyValues.choice(AccessMode.class, text))
             .alias("authenticationEnabled", AccessKeys::modeOfSwitch)
             .alias("authorizationEnabled", AccessKeys::modeOfSwitch);
     static final Key<Optional<Path>> FIRST_USER_FILE = new Key<>(
                     "first-user-file",
                     "",
                     "file (mode 600) with accessKey and secretKey of the initial super user",
-                    Keys::path)
+                    KeyValues::path)
             .ofPath();
     static final Key<Boolean> AUDIT_LOG =
             new Key<>("audit-log", "false", "log every administrative request with its user", BooleanWords::parse);
@@ -43,7 +43,7 @@ public final class AccessKeys {
                     "",
                     "separate file for the audit log and denied requests;"
                             + " enables audit-log; rotated daily and at 64 MiB, kept 90 days",
-                    Keys::path)
+                    KeyValues::path)
             .ofPath();
     public static final Key<Long> AUDIT_RETENTION_SIZE = new Key<>(
             "audit-retention-size",

@@ -2,8 +2,8 @@
 package io.trijet.config;
 
 import io.trijet.api.PemFile;
+import io.trijet.cluster.config.Limit;
 import io.trijet.protocol.text.BooleanWords;
-import io.trijet.protocol.text.Units;
 import io.trijet.runtime.SecretFile;
 import io.trijet.runtime.archive.ArchiveSettings;
 import io.trijet.runtime.archive.ArchiveSettings.Access;
@@ -40,28 +40,25 @@ final class ArchiveKeys {
             "auto",
             "virtual (BUCKET.HOST; required by Alibaba OSS and Tencent COS),"
                     + " path (HOST/BUCKET) or auto (path if archive-endpoint is set, otherwise virtual)",
-            text -> Keys.choice(Addressing.class, text));
-    static final Key<Optional<Path>> TRUST =
-            new Key<>("archive-trust", "", "PEM file with the storage's CAs; default: public CAs", Keys::path).ofPath();
+            text -> KeyValues.choice(Addressing.class, text));
+    static final Key<Optional<Path>> TRUST = new Key<>(
+                    "archive-trust", "", "PEM file with the storage's CAs; default: public CAs", KeyValues::path)
+            .ofPath();
     static final Key<String> ACCESS_KEY = new Key<>(
             "archive-access-key",
             "",
             "access key id; default: from AWS environment variables or ~/.aws",
             String::strip);
-    static final Key<Optional<Path>> SECRET_FILE =
-            new Key<>("archive-secret-file", "", "file (mode 600) with the secret access key", Keys::path).ofPath();
+    static final Key<Optional<Path>> SECRET_FILE = new Key<>(
+                    "archive-secret-file", "", "file (mode 600) with the secret access key", KeyValues::path)
+            .ofPath();
     static final Key<Boolean> MACHINE = new Key<>(
             "archive-machine-identity",
             "false",
             "without an access key, use the AWS role of the service account, container or instance",
             BooleanWords::parse);
 
-    static final Key<Duration> GRACE = new Key<>(
-                    "archive-grace",
-                    "7d",
-                    "how long expired objects stay archived, so that older backups remain restorable",
-                    Units::duration)
-            .live();
+    static final Key<Duration> GRACE = LimitKeys.of(Limit.ARCHIVE_GRACE);
 
     private ArchiveKeys() {}
 

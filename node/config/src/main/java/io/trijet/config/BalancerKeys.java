@@ -21,7 +21,7 @@ final class BalancerKeys {
             "",
             "load balancer port per broker name (10911,11011),"
                     + " continued in steps of 100; default: this node's ports",
-            text -> items(text).map(Keys::port).toList());
+            text -> items(text).map(KeyValues::port).toList());
 
     static final Key<List<AddressRange>> PROXY_PROTOCOL_FROM = new Key<>(
             "proxy-protocol-from",

@@ -38,6 +38,11 @@ public record ChangedConfiguration(Configuration started) implements SettingsRea
     }
 
     @Override
+    public int level(String key) {
+        return LiveKeys.level(key);
+    }
+
+    @Override
     public NodeConfig.Settings settings(
             NodeConfig.Settings first, Map<String, String> cluster, Map<String, String> node) {
         return ConfiguredSettings.withChanged(first, started.with(cluster, node));

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -20,7 +21,7 @@ public final class Key<T> {
     private final Function<String, T> reader;
     private final List<Alias> aliases = new ArrayList<>();
     private UnaryOperator<String> normalizer = WrittenValue::plain;
-    private boolean isLive;
+    private OptionalInt liveLevel = OptionalInt.empty();
 
     /// RocketMQ's name for the same setting, and the conversion of its values.
     record Alias(String name, UnaryOperator<String> translation) {}
@@ -47,14 +48,20 @@ public final class Key<T> {
         return this;
     }
 
-    /// Marks the key as changeable at runtime. Must not be used for paths, addresses or permissions.
-    Key<T> live() {
-        isLive = true;
+    /// Marks the key as changeable at runtime from a feature level on. Must not be used for paths, addresses or
+    /// permissions. For a new key, pass the level that adds it: a node ignores all dynamic settings if it cannot
+    /// read one.
+    Key<T> liveFrom(int level) {
+        liveLevel = OptionalInt.of(level);
         return this;
     }
 
     boolean isLive() {
-        return isLive;
+        return liveLevel.isPresent();
+    }
+
+    OptionalInt liveLevel() {
+        return liveLevel;
     }
 
     private static String path(String text) {

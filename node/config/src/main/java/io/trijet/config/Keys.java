@@ -1,20 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.config;
 
+import io.trijet.cluster.config.AutoCreation;
 import io.trijet.cluster.config.DelayLevels;
-import io.trijet.cluster.config.NodeConfig;
+import io.trijet.cluster.config.DelayLimits;
+import io.trijet.cluster.config.Limit;
+import io.trijet.cluster.config.TransactionLimits;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.text.BooleanWords;
 import io.trijet.protocol.text.Units;
+import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.FlushMode;
 import io.trijet.replication.ReplicationMode;
+import io.trijet.storage.Retention;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SequencedMap;
@@ -26,10 +29,12 @@ import java.util.stream.Stream;
 /// RocketMQ's names for the same settings are accepted too; `RocketKeys` handles its other keys.
 public final class Keys {
     private static final List<Key<?>> ALL = new ArrayList<>();
-    private static final List<String> LOG_LEVELS = List.of("off", "error", "warn", "info", "debug", "trace", "all");
+    private static final DelayLimits DELAYS = DelayLimits.defaults();
+    private static final TransactionLimits CHECKS = TransactionLimits.defaults();
+    private static final AutoCreation CREATION = AutoCreation.defaults();
 
     public static final Key<String> CLUSTER =
-            key("cluster", "trijet", "cluster name", Keys::name).alias("brokerClusterName");
+            key("cluster", "trijet", "cluster name", KeyValues::name).alias("brokerClusterName");
     public static final Key<String> CLUSTER_ID = key(
             "cluster-id",
             "",
@@ -39,21 +44,21 @@ public final class Keys {
             "node",
             "n0",
             "this node's name; default: the member with a local address, else n0",
-            text -> new NodeId(name(text)));
+            text -> new NodeId(KeyValues.name(text)));
     public static final Key<ReplicationMode> MODE = key(
-                    "mode", "single", "single, async, sync or raft (also: dledger)", Keys::mode)
-            .alias("brokerRole", Keys::modeOfRole)
-            .alias("enableDLegerCommitLog", Keys::modeOfDLedger);
+                    "mode", "single", "single, async, sync or raft (also: dledger)", KeyValues::mode)
+            .alias("brokerRole", KeyValues::modeOfRole)
+            .alias("enableDLegerCommitLog", KeyValues::modeOfDLedger);
     public static final Key<SequencedMap<NodeId, Address>> MEMBERS =
-            key("members", "", "all nodes with their peer addresses: n0@host:port,...", Keys::members);
+            key("members", "", "all nodes with their peer addresses: n0@host:port,...", KeyValues::members);
     public static final Key<SequencedMap<NodeId, Address>> BROKERS = key(
             "brokers",
             "",
             "other nodes' client addresses: n0@host:port,...; default: member port minus 1",
-            Keys::members);
+            KeyValues::members);
     /// The broker names; an empty list selects the default for the replication mode.
     public static final Key<List<String>> BROKER_NAMES = key(
-                    "groups", "", "broker names; default: " + ShardsByMode.TEXT, Keys::names)
+                    "groups", "", "broker names; default: " + ShardsByMode.TEXT, KeyValues::names)
             .alias("brokerName");
     public static final Key<Duration> HEARTBEAT = key(
             "heartbeat",
@@ -74,13 +79,14 @@ public final class Keys {
                     "flush",
                     "sync",
                     "sync or async: whether a write is acknowledged after or before its fsync",
-                    text -> choice(FlushMode.class, text))
-            .alias("flushDiskType", Keys::flushOfType);
-    public static final Key<Path> DATA = key("data", "data", "data directory", text -> Path.of(required(text)))
+                    text -> KeyValues.choice(FlushMode.class, text))
+            .alias("flushDiskType", KeyValues::flushOfType);
+    public static final Key<Path> DATA = key(
+                    "data", "data", "data directory", text -> Path.of(KeyValues.required(text)))
             .ofPath()
             .alias("storePathRootDir");
     public static final Key<Optional<Path>> SECRET_FILE = key(
-                    "secret-file", "", "file (mode 600) with the members' shared secret", Keys::path)
+                    "secret-file", "", "file (mode 600) with the members' shared secret", KeyValues::path)
             .ofPath();
     public static final Key<Address> BROKER_LISTEN = key(
             "broker-listen",
@@ -88,7 +94,10 @@ public final class Keys {
             "client address; default on several machines: the member address, port minus 1",
             Address::parse);
     public static final Key<Integer> LISTEN_PORT = key(
-                    "broker-port", "", "overrides the port of broker-listen", text -> text.isEmpty() ? -1 : port(text))
+                    "broker-port",
+                    "",
+                    "overrides the port of broker-listen",
+                    text -> text.isEmpty() ? -1 : KeyValues.port(text))
             .alias("listenPort");
     /// The client ports of the shards after the first. An empty `Optional` selects the default ports; with an empty
     /// list, all shards share one port.
@@ -97,7 +106,7 @@ public final class Keys {
             "",
             "client ports of further broker names, including future ones (11011,11111);"
                     + " default: steps of 100; none: share broker-listen",
-            Keys::ports);
+            KeyValues::ports);
     public static final Key<Boolean> VOTER_CHANGES =
             key("voter-changes", "true", "raft: allow trijet node add, remove and replace", BooleanWords::parse);
     public static final Key<Boolean> VIP_CHANNEL = key(
@@ -106,32 +115,32 @@ public final class Keys {
             "also listen 2 ports below each client port, for RocketMQ's Dashboard",
             BooleanWords::parse);
     public static final Key<Optional<Address>> NAMESRV_LISTEN =
-            key("namesrv-listen", "127.0.0.1:9876", "name server address, or none", Keys::address);
+            key("namesrv-listen", "127.0.0.1:9876", "name server address, or none", KeyValues::address);
     /// The gRPC listen address; an empty string selects the default port if it is free.
     public static final Key<String> GRPC_LISTEN = key(
             "grpc-listen",
             "",
             "gRPC (version 5) client address, or none; default: broker-listen's host, port 8081 if free",
-            Keys::grpc);
+            KeyValues::grpc);
     public static final Key<Optional<Address>> MEMBER_LISTEN =
-            key("member-listen", "", "peer address; default: this node's entry in members", Keys::address);
+            key("member-listen", "", "peer address; default: this node's entry in members", KeyValues::address);
     public static final Key<Optional<Address>> MEMBER_ADDRESS = key(
             "member-address",
             "",
             "peer address of a node not in members, which waits for trijet node add",
-            Keys::address);
+            KeyValues::address);
     public static final Key<Joining> JOIN = key(
             "join",
             "manual",
             "auto: a node not in members joins without trijet node add",
-            text -> choice(Joining.class, text));
+            text -> KeyValues.choice(Joining.class, text));
     public static final Key<Address> HTTP_LISTEN = key(
             "http-listen", "127.0.0.1:8071", "address of the control API, console, health and metrics", Address::parse);
     public static final Key<Optional<Address>> HEALTH_LISTEN = key(
             "health-listen",
             "",
             "address for health checks, or none; default: port 8079 if it is free and http-listen uses 8071",
-            Keys::address);
+            KeyValues::address);
     public static final Key<String> BROKER_HOST = key(
                     "broker-host", "", "host advertised to clients; default: broker-listen's host", String::strip)
             .alias("brokerIP1");
@@ -140,12 +149,15 @@ public final class Keys {
             .alias("mappedFileSizeCommitLog")
             .alias("mapedFileSizeCommitLog");
     public static final Key<Duration> RETENTION = key(
-                    "retention", "72h", "age at which messages are deleted", Units::duration)
+                    "retention",
+                    Retention.Limits.DEFAULT.keep().toHours() + "h",
+                    "age at which messages are deleted",
+                    Units::duration)
             .alias("fileReservedTime", hours -> hours + "h")
-            .live();
+            .liveFrom(FeatureLevel.SETTINGS);
     public static final Key<Long> RETENTION_SIZE = key(
                     "retention-size", "1024TiB", "log size above which the oldest messages are deleted", Units::bytes)
-            .live();
+            .liveFrom(FeatureLevel.SETTINGS);
     public static final Key<Long> COPY_BYTES_PER_SECOND = key(
             "copy-bytes-per-second",
             "32MiB",
@@ -175,94 +187,73 @@ public final class Keys {
                     text -> text.isBlank() ? DelayLevels.DEFAULT : DelayLevels.parse(text))
             .alias("messageDelayLevel");
     public static final Key<Duration> MAX_DELAY = key(
-                    "max-delay", "72h", "maximum delay of a timed message", Units::duration)
+                    "max-delay", DELAYS.maxDelay().toHours() + "h", "maximum delay of a timed message", Units::duration)
             .alias("timerMaxDelaySec", seconds -> seconds + "s")
-            .live();
+            .liveFrom(FeatureLevel.SETTINGS);
     public static final Key<Boolean> RECALL_MESSAGES = key(
-                    "recall-messages", "true", "let producers recall pending delayed messages", BooleanWords::parse)
+                    "recall-messages",
+                    Boolean.toString(DELAYS.recallMessages()),
+                    "let producers recall pending delayed messages",
+                    BooleanWords::parse)
             .alias("recallMessageEnable")
-            .live();
+            .liveFrom(FeatureLevel.SETTINGS);
     public static final Key<Optional<Duration>> RETRY_DELAY = key(
                     "retry-delay",
                     "",
                     "fixed delay before a failed message is retried; default: backoff by delay level",
                     text -> text.isBlank() ? Optional.<Duration>empty() : Optional.of(Units.duration(text)))
-            .live();
+            .liveFrom(FeatureLevel.SETTINGS);
     public static final Key<Duration> TRANSACTION_TIMEOUT = key(
                     "transaction-timeout",
-                    "6s",
+                    Units.MILLIS.format(CHECKS.timeout().toMillis()),
                     "time until the first check of an undecided transaction",
                     Units::duration)
             .alias("transactionTimeOut", millis -> millis + "ms")
-            .live();
+            .liveFrom(FeatureLevel.SETTINGS);
     public static final Key<Duration> TRANSACTION_CHECK_INTERVAL = key(
                     "transaction-check-interval",
-                    "30s",
+                    Units.MILLIS.format(CHECKS.checkInterval().toMillis()),
                     "interval between the checks of an undecided transaction",
                     Units::duration)
             .alias("transactionCheckInterval", millis -> millis + "ms")
-            .live();
+            .liveFrom(FeatureLevel.SETTINGS);
     public static final Key<Integer> TRANSACTION_CHECK_MAX = key(
                     "transaction-check-max",
-                    "15",
+                    Integer.toString(CHECKS.maxChecks()),
                     "checks before the message moves to TRANS_CHECK_MAX_TIME_TOPIC",
                     Integer::valueOf)
             .alias("transactionCheckMax")
-            .live();
-    public static final Key<Duration> MAX_SEND_WAIT = key(
-                    "max-send-wait",
-                    "1500ms",
-                    "under overload, how long a remoting send may wait behind others of its connection; 0s: no limit",
-                    Units::duration)
-            .live();
-    public static final Key<Duration> SLAVE_TIMEOUT = key(
-                    "slave-timeout",
-                    "2500ms",
-                    "mode sync: how long a send waits for a replica, at most 5s",
-                    Units::duration)
+            .liveFrom(FeatureLevel.SETTINGS);
+    public static final Key<Duration> MAX_SEND_WAIT = key(Limit.MAX_SEND_WAIT);
+    public static final Key<Duration> SLAVE_TIMEOUT = key(Limit.SLAVE_TIMEOUT)
             .alias("syncFlushTimeout", millis -> millis + "ms")
             .alias("slaveTimeout", millis -> millis + "ms");
-    public static final Key<Duration> VALIDATE_OFFSETS_FOR = key(
-                    "validate-offsets-for",
-                    "7d",
-                    "how long consumer offsets are validated after data loss",
-                    Units::duration)
-            .live();
-    public static final Key<Duration> REPAIR_AFTER = key(
-                    "repair-after",
-                    "30m",
-                    "downtime after which a node's replicas are recreated elsewhere,"
-                            + " if the replication factor is below the number of nodes; 0s: never",
-                    Units::duration)
-            .live();
-    public static final Key<Duration> BALANCE_AFTER = key(
-                    "balance-after",
-                    "10m",
-                    "how long disk usage stays uneven before a replica moves,"
-                            + " if the replication factor is below the number of nodes; 0s: never",
-                    Units::duration)
-            .live();
-    public static final Key<Duration> ADD_BROKER_NAMES_AFTER = key(
-                    "add-broker-names-after",
-                    "30s",
-                    "delay until each added node gets a new broker name,"
-                            + " if the replication factor is below the number of nodes; 0s: never",
-                    Units::duration)
-            .live();
-    public static final Key<Duration> ROUTE_REFRESH =
-            key("route-refresh", "30s", "clients' longest route polling or rebalancing interval", Units::duration);
+    public static final Key<Duration> VALIDATE_OFFSETS_FOR = key(Limit.VALIDATE_OFFSETS_FOR);
+    public static final Key<Duration> REPAIR_AFTER = key(Limit.REPAIR_AFTER);
+    public static final Key<Duration> BALANCE_AFTER = key(Limit.BALANCE_AFTER);
+    public static final Key<Duration> ADD_BROKER_NAMES_AFTER = key(Limit.ADD_BROKER_NAMES_AFTER);
+    public static final Key<Duration> ROUTE_REFRESH = key(Limit.ROUTE_REFRESH);
     public static final Key<Boolean> AUTO_CREATE_TOPICS = key(
-                    "auto-create-topics", "true", "create topics on first send", BooleanWords::parse)
+                    "auto-create-topics",
+                    Boolean.toString(CREATION.topics()),
+                    "create topics on first send",
+                    BooleanWords::parse)
             .alias("autoCreateTopicEnable")
-            .live();
+            .liveFrom(FeatureLevel.SETTINGS);
     public static final Key<Boolean> AUTO_CREATE_GROUPS = key(
-                    "auto-create-groups", "true", "create consumer groups on first use", BooleanWords::parse)
+                    "auto-create-groups",
+                    Boolean.toString(CREATION.groups()),
+                    "create consumer groups on first use",
+                    BooleanWords::parse)
             .alias("autoCreateSubscriptionGroup")
-            .live();
+            .liveFrom(FeatureLevel.SETTINGS);
     public static final Key<Integer> TOPIC_QUEUES = key(
-                    "topic-queues", "8", "maximum queues of an auto-created topic", Integer::valueOf)
+                    "topic-queues",
+                    Integer.toString(CREATION.topicQueues()),
+                    "maximum queues of an auto-created topic",
+                    Integer::valueOf)
             .alias("defaultTopicQueueNums")
-            .live();
+            .liveFrom(FeatureLevel.SETTINGS);
     public static final Key<Long> MAX_MESSAGE =
             key("max-message", "4MiB", "maximum body size", Units::bytes).alias("maxMessageSize");
     public static final Key<Integer> MAX_CONNECTIONS =
@@ -289,17 +280,27 @@ public final class Keys {
     public static final Key<Duration> STALLED_TIMEOUT =
             key("stalled-timeout", "60s", "timeout for clients that do not read responses", Units::duration);
     public static final Key<String> LOG_LEVEL = key(
-                    "log-level", "info", "error, warn, info, debug or trace", Keys::logLevel)
-            .live();
+                    "log-level", "info", "error, warn, info, debug or trace", KeyValues::logLevel)
+            .liveFrom(FeatureLevel.SETTINGS);
     public static final Key<LogFormat> LOG_FORMAT = key(
-            "log-format", "text", "text or json; also applies to audit-file", text -> choice(LogFormat.class, text));
+            "log-format",
+            "text",
+            "text or json; also applies to audit-file",
+            text -> KeyValues.choice(LogFormat.class, text));
     public static final Key<OptionalInt> LOOPS =
             key("loops", "auto", "event loops, 1 to 64; auto: by processors, heap and broker names", LoopCount::parse);
     public static final Key<Integer> LANE_LIMIT =
             key("lane-limit", "10000", "requests from other loops queued per broker name", Integer::valueOf);
 
+    /// How a new node joins its cluster: through an operator's command, or automatically.
+    public enum Joining {
+        MANUAL,
+        AUTO
+    }
+
     private Keys() {}
 
+    /// Returns each key once. A time of the table `Limit` comes last, unless it is listed among related keys.
     static List<Key<?>> all() {
         return Stream.of(
                         ALL,
@@ -310,8 +311,10 @@ public final class Keys {
                         AccessKeys.all(),
                         LoginKeys.all(),
                         TlsKeys.all(),
-                        LimitKeys.all())
+                        LimitKeys.all(),
+                        LimitKeys.times())
                 .flatMap(List::stream)
+                .distinct()
                 .toList();
     }
 
@@ -321,116 +324,9 @@ public final class Keys {
         return key;
     }
 
-    private static String required(String text) {
-        if (text.isBlank()) throw new IllegalArgumentException("expected a value, was empty");
-        return text.strip();
-    }
-
-    private static String name(String text) {
-        var name = required(text);
-        if (!name.matches("[A-Za-z0-9_.-]{1,127}")) {
-            throw new IllegalArgumentException("expected 1 to 127 letters, digits, dots, dashes or underscores");
-        }
-        return name;
-    }
-
-    private static String logLevel(String text) {
-        var level = text.strip().toLowerCase(Locale.ROOT);
-        if (LOG_LEVELS.contains(level)) return level;
-        throw new IllegalArgumentException("expected one of " + String.join(", ", LOG_LEVELS));
-    }
-
-    /// How a new node joins its cluster: through an operator's command, or automatically.
-    public enum Joining {
-        MANUAL,
-        AUTO
-    }
-
-    private static List<String> names(String text) {
-        if (text.isBlank()) return List.of();
-        return List.of(text.split(",", -1)).stream().map(Keys::brokerName).toList();
-    }
-
-    /// Accepts every name that a running cluster can add, because a restore must list it.
-    private static String brokerName(String text) {
-        return NodeConfig.shardNameError(text.strip()).isEmpty() ? text.strip() : name(text);
-    }
-
-    private static ReplicationMode mode(String text) {
-        boolean isDLedger = text.strip().equalsIgnoreCase("dledger");
-        return isDLedger ? ReplicationMode.RAFT : choice(ReplicationMode.class, text);
-    }
-
-    /// Returns the enum constant with the given name, ignoring case.
-    static <E extends Enum<E>> E choice(Class<E> type, String text) {
-        var names = new ArrayList<String>();
-        for (var each : type.getEnumConstants()) {
-            if (each.name().equalsIgnoreCase(text.strip())) return each;
-            names.add(each.name().toLowerCase(Locale.ROOT));
-        }
-        var last = names.removeLast();
-        throw new IllegalArgumentException("expected " + String.join(", ", names) + " or " + last);
-    }
-
-    private static String modeOfRole(String role) {
-        return switch (role.strip().toUpperCase(Locale.ROOT)) {
-            case "ASYNC_MASTER" -> "async";
-            case "SYNC_MASTER" -> "sync";
-            default ->
-                throw new IllegalArgumentException(
-                        "expected ASYNC_MASTER or SYNC_MASTER: set mode, and each node determines its own role");
-        };
-    }
-
-    private static String modeOfDLedger(String enabled) {
-        if (BooleanWords.parse(enabled)) return "raft";
-        throw new IllegalArgumentException("remove it, and set mode to single, async or sync");
-    }
-
-    private static String flushOfType(String type) {
-        return switch (type.strip().toUpperCase(Locale.ROOT)) {
-            case "SYNC_FLUSH" -> "sync";
-            case "ASYNC_FLUSH" -> "async";
-            default -> throw new IllegalArgumentException("expected SYNC_FLUSH or ASYNC_FLUSH");
-        };
-    }
-
-    static int port(String text) {
-        return new Address("any", Integer.parseInt(text.strip())).port();
-    }
-
-    private static Optional<List<Integer>> ports(String text) {
-        if (text.isBlank()) return Optional.empty();
-        if (text.strip().equalsIgnoreCase("none")) return Optional.of(List.of());
-        return Optional.of(Stream.of(text.split(",", -1)).map(Keys::port).toList());
-    }
-
-    static Optional<Path> path(String text) {
-        return text.isBlank() ? Optional.empty() : Optional.of(Path.of(text.strip()));
-    }
-
-    private static String grpc(String text) {
-        var written = text.strip();
-        return written.isEmpty() || written.equalsIgnoreCase("none")
-                ? written
-                : Address.parse(written).toString();
-    }
-
-    private static Optional<Address> address(String text) {
-        boolean absent = text.isBlank() || text.strip().equalsIgnoreCase("none");
-        return absent ? Optional.empty() : Optional.of(Address.parse(text.strip()));
-    }
-
-    private static SequencedMap<NodeId, Address> members(String text) {
-        var members = new LinkedHashMap<NodeId, Address>();
-        if (text.isBlank()) return members;
-        for (var entry : text.split(",", -1)) {
-            int at = entry.indexOf('@');
-            if (at <= 0) throw new IllegalArgumentException("expected node@host:port,..., was '" + entry + "'");
-            var node = new NodeId(name(entry.substring(0, at)));
-            var before = members.put(node, Address.parse(entry.substring(at + 1).strip()));
-            if (before != null) throw new IllegalArgumentException("node " + node + " is listed twice");
-        }
-        return members;
+    private static Key<Duration> key(Limit time) {
+        var key = LimitKeys.of(time);
+        ALL.add(key);
+        return key;
     }
 }

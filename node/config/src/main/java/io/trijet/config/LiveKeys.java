@@ -46,6 +46,15 @@ final class LiveKeys {
         throw new IllegalArgumentException(names.unknown(name));
     }
 
+    /// Returns the feature level from which the key with this canonical name can change at runtime.
+    static int level(String name) {
+        var key = Keys.all().stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(new KeyNames().unknown(name)));
+        return key.liveLevel().orElseThrow(() -> new IllegalArgumentException(needsRestart(key)));
+    }
+
     private static String needsRestart(Key<?> key) {
         return key + " is read only at startup: set it in the node's configuration file and restart the node";
     }

@@ -25,7 +25,7 @@ final class LoginKeys {
     static final Key<String> CLIENT_ID =
             new Key<>("oidc-client-id", "trijet", "client id at the provider", String::strip);
     static final Key<Optional<Path>> CLIENT_SECRET = new Key<>(
-                    "oidc-client-secret-file", "", "file (mode 600) with the client secret, if any", Keys::path)
+                    "oidc-client-secret-file", "", "file (mode 600) with the client secret, if any", KeyValues::path)
             .ofPath();
     static final Key<List<String>> SCOPES = new Key<>(
             "oidc-scopes",
@@ -40,8 +40,9 @@ final class LoginKeys {
             "roles per claim value (Domain Admins -> operators;"
                     + " org:team -> developers,readers); default: values are role names",
             RoleMapping::parse);
-    static final Key<Optional<Path>> TRUST =
-            new Key<>("oidc-trust", "", "PEM file with the provider's CAs; default: public CAs", Keys::path).ofPath();
+    static final Key<Optional<Path>> TRUST = new Key<>(
+                    "oidc-trust", "", "PEM file with the provider's CAs; default: public CAs", KeyValues::path)
+            .ofPath();
 
     private LoginKeys() {}
 

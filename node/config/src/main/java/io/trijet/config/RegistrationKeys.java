@@ -27,10 +27,10 @@ final class RegistrationKeys {
                     "register-with-user-file",
                     "",
                     "file (mode 600) with accessKey and secretKey for these name servers",
-                    Keys::path)
+                    KeyValues::path)
             .ofPath();
     static final Key<Optional<Path>> TRUST = new Key<>(
-                    "register-with-trust", "", "PEM file with these name servers' CAs; enables TLS", Keys::path)
+                    "register-with-trust", "", "PEM file with these name servers' CAs; enables TLS", KeyValues::path)
             .ofPath();
 
     static final Key<Boolean> FOREIGN_BROKERS = new Key<>(

@@ -3,6 +3,7 @@ package io.trijet.config;
 
 import io.trijet.cluster.config.NodeList;
 import io.trijet.protocol.text.BooleanWords;
+import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.site.SiteSettings;
 import java.util.List;
@@ -26,18 +27,21 @@ final class SiteKeys {
                     "",
                     "raft: preferred zones for leaders (eu-1a,eu-1b); default: all",
                     SiteKeys::zones)
-            .live();
+            .liveFrom(FeatureLevel.SITES);
 
     static final Key<Boolean> MAY_LEAD = new Key<>(
-                    "may-lead", "true", "raft: if false, lead only until another node can", BooleanWords::parse)
-            .live();
+                    "may-lead",
+                    Boolean.toString(SiteSettings.DEFAULT.mayLead()),
+                    "raft: if false, lead only until another node can",
+                    BooleanWords::parse)
+            .liveFrom(FeatureLevel.SITES);
 
     static final Key<Boolean> YIELD_WHEN_SLOW = new Key<>(
                     "yield-when-slow",
-                    "true",
+                    Boolean.toString(SiteSettings.DEFAULT.yieldsWhenSlow()),
                     "raft: transfer leadership when several times slower than other nodes",
                     BooleanWords::parse)
-            .live();
+            .liveFrom(FeatureLevel.SITES);
 
     private SiteKeys() {}
 

@@ -41,18 +41,18 @@ public final class TlsKeys {
                     "tls-client-auth",
                     "none",
                     "client certificates on all client ports: none, optional or require",
-                    text -> Keys.choice(ClientAuth.class, text))
+                    text -> KeyValues.choice(ClientAuth.class, text))
             .alias("tls.server.need.client.auth");
     static final Key<Optional<ClientAuth>> GRPC_CLIENT_AUTH = key(
             "grpc-tls-client-auth",
             "",
             "overrides tls-client-auth on the gRPC port: none, optional or require",
-            text -> text.isBlank() ? Optional.empty() : Optional.of(Keys.choice(ClientAuth.class, text)));
+            text -> text.isBlank() ? Optional.empty() : Optional.of(KeyValues.choice(ClientAuth.class, text)));
     static final Key<ClientAuth> HTTP_CLIENT_AUTH = key(
             "http-tls-client-auth",
             "none",
             "client certificates for the control API, probes and Prometheus: none, optional or require",
-            text -> Keys.choice(ClientAuth.class, text));
+            text -> KeyValues.choice(ClientAuth.class, text));
     static final Key<Optional<Path>> TRUST =
             path("tls-trust", "PEM file with the CAs of client certificates").alias("tls.server.trustCertPath");
 
@@ -84,10 +84,10 @@ public final class TlsKeys {
     }
 
     private static Key<Optional<Path>> path(String name, String meaning) {
-        return key(name, "", meaning, Keys::path).ofPath();
+        return key(name, "", meaning, KeyValues::path).ofPath();
     }
 
     private static Optional<TlsMode> mode(String text) {
-        return text.isBlank() ? Optional.empty() : Optional.of(Keys.choice(TlsMode.class, text));
+        return text.isBlank() ? Optional.empty() : Optional.of(KeyValues.choice(TlsMode.class, text));
     }
 }

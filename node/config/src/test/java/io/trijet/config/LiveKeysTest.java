@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.cluster.config.Limit;
-import io.trijet.replication.site.SiteSettings;
+import io.trijet.replication.FeatureLevel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 final class LiveKeysTest {
@@ -85,10 +86,39 @@ final class LiveKeysTest {
         assertThatThrownBy(() -> LiveKeys.key("max-parkd")).hasMessageContaining("did you mean 'max-parked'?");
     }
 
+    /// A node ignores all dynamic settings if one has a key that its version lacks.
     @Test
-    void the_keys_that_earlier_versions_do_not_know_are_named() {
-        assertThat(SiteKeys.all().stream().filter(Key::isLive).map(Key::name))
-                .containsExactlyElementsOf(SiteSettings.LIVE_KEYS);
+    void a_dynamic_key_needs_the_level_of_the_first_version_that_knows_it() {
+        var byLevel = Keys.all().stream()
+                .filter(Key::isLive)
+                .collect(Collectors.groupingBy(
+                        key -> LiveKeys.level(key.name()), Collectors.mapping(Key::name, Collectors.toList())));
+
+        assertThat(byLevel.keySet()).allMatch(level -> level >= 3 && level <= FeatureLevel.NEWEST);
+        assertThat(byLevel.get(3))
+                .as("released keys; a new one needs a level above 5")
+                .hasSize(34);
+        assertThat(byLevel.get(4)).containsExactlyInAnyOrder("leader-zones", "may-lead", "yield-when-slow");
+        assertThat(byLevel.get(5))
+                .containsExactlyInAnyOrder(
+                        "max-delayed-bytes", "validate-offsets-for", "max-pull-messages", "max-pull-bytes");
+    }
+
+    @Test
+    void the_default_of_each_limits_key_is_the_one_in_the_table() throws Exception {
+        var limits = LimitKeys.broker(file(Map.of()));
+
+        for (var limit : Limit.values())
+            assertThat(limits.get(limit)).as(limit.key()).isEqualTo(limit.standard());
+    }
+
+    @Test
+    void each_time_in_the_table_of_limits_is_read_with_its_unit() throws Exception {
+        for (var limit : Limit.values()) {
+            if (limit.unit() != Limit.Unit.NANOS || limit.meaning().isEmpty()) continue;
+            var limits = LimitKeys.broker(file(Map.of(limit.key(), "2s")));
+            assertThat(limits.get(limit)).as(limit.key()).isEqualTo(2_000_000_000L);
+        }
     }
 
     @Test

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
+import io.trijet.replication.FeatureLevel;
 
 import io.trijet.cluster.config.Limit;
 import io.trijet.cluster.config.LiveSettings;
@@ -150,6 +151,11 @@ final class ConfigurationFiles implements SettingsReader {
     @Override
     public String key(String name) {
         return name;
+    }
+
+    @Override
+    public int level(String key) {
+        return FeatureLevel.SETTINGS;
     }
 
     @Override

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.cluster.config;
 
+import io.trijet.replication.FeatureLevel;
 import java.util.Map;
 import java.util.SortedMap;
 
@@ -18,6 +19,11 @@ public interface SettingsReader {
         @Override
         public String key(String name) {
             return name;
+        }
+
+        @Override
+        public int level(String key) {
+            return FeatureLevel.SETTINGS;
         }
 
         @Override
@@ -39,6 +45,9 @@ public interface SettingsReader {
     /// Returns Trijet's name for a dynamic setting, given its Trijet or RocketMQ name. Throws
     /// `IllegalArgumentException` for any other name.
     String key(String name);
+
+    /// Returns the feature level from which all nodes know a key that `checked` has returned.
+    int level(String key);
 
     /// Applies the cluster-wide and then the node-specific overrides to the startup settings, `first`, and returns
     /// the result. Ignores unknown keys. Throws `IllegalArgumentException` if values conflict.

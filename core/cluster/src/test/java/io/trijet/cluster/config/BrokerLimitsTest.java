@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.cluster.config;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
@@ -14,14 +13,5 @@ final class BrokerLimitsTest {
         assertThatThrownBy(() -> BrokerLimits.defaults().with(Limit.ARCHIVE_GRACE, Duration.ofDays(999_999)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("archive-grace");
-    }
-
-    /// The configuration reads a limit with a description as a count or a size.
-    @Test
-    void no_duration_is_offered_as_a_numeric_configuration_key() {
-        assertThat(Limit.values())
-                .filteredOn(limit -> !limit.meaning().isEmpty())
-                .extracting(Limit::unit)
-                .containsOnly(Limit.Unit.COUNT, Limit.Unit.BYTES);
     }
 }

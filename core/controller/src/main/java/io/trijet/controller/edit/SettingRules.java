@@ -13,10 +13,8 @@ import io.trijet.protocol.name.SettingScope;
 import io.trijet.protocol.name.SettingScope.Kind;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.LevelTooLow;
-import io.trijet.replication.site.SiteSettings;
 import io.trijet.shard.state.SettingsTable;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -150,13 +148,13 @@ public final class SettingRules {
     /// Checks that the feature level supports these keys. A node of an earlier version would ignore all settings if
     /// one had an unknown key, and would not enforce a group's quota.
     private void checkLevel(SettingScope scope, Set<String> keys) {
-        if (!Collections.disjoint(keys, SiteSettings.LIVE_KEYS))
-            require(FeatureLevel.SITES, "the settings " + SiteSettings.LIVE_KEYS);
-        for (var limit : List.of(
-                Limit.MAX_DELAYED_BYTES, Limit.VALIDATE_OFFSETS_FOR, Limit.MAX_PULL_MESSAGES, Limit.MAX_PULL_BYTES))
-            if (keys.contains(limit.key())) require(FeatureLevel.ACCOUNTS, "changes of " + limit.key());
-        if (scope.kind() == SettingScope.Kind.GROUP && !keys.isEmpty())
-            require(FeatureLevel.GROUP_QUOTAS, "consumer group quotas");
+        for (var key : keys) {
+            switch (scope.kind()) {
+                case CLUSTER, NODE -> require(config.live().reader().level(key), "changes of " + key);
+                case GROUP -> require(FeatureLevel.GROUP_QUOTAS, "consumer group quotas");
+                case USER, CLIENT, TOPIC -> {}
+            }
+        }
     }
 
     private void require(int needed, String what) {

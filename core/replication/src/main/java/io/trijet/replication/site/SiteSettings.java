@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.site;
 
-import java.util.List;
 import java.util.Set;
 
 /// A node's configuration of zones and leader placement.
@@ -11,8 +10,6 @@ import java.util.Set;
 public record SiteSettings(
         String zone, boolean needsTwoZones, Set<String> leaderZones, boolean mayLead, boolean yieldsWhenSlow) {
     public static final SiteSettings DEFAULT = new SiteSettings("", false, Set.of(), true, true);
-
-    public static final List<String> LIVE_KEYS = List.of("leader-zones", "may-lead", "yield-when-slow");
 
     public SiteSettings {
         leaderZones = Set.copyOf(leaderZones);
