@@ -13,7 +13,6 @@ import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.access.Credentials;
 import io.trijet.protocol.body.CatalogLimits;
-import io.trijet.protocol.body.CatalogLimits.Gated;
 import io.trijet.protocol.body.ScopedSettings;
 import io.trijet.protocol.body.SettingsChange;
 import io.trijet.protocol.body.UserInfo;
@@ -218,7 +217,7 @@ final class SettingsTest {
         var body = client(1).ask(RequestCode.GET_BROKER_CONFIG, Fields.NONE).body();
         var limits = CatalogLimits.of(
                 ConfigText.of(body.toArray(ValueLayout.JAVA_BYTE)).values(new ArrayList<>()));
-        assertThat(limits.unavailable()).containsExactlyInAnyOrder(Gated.PRIORITIES, Gated.RETRY_DELAYS);
+        assertThat(limits.unavailable()).containsExactly("PRIORITIES", "RETRY_DELAYS");
         assertThat(limits.counts()).containsEntry(CatalogLimits.MAX_QUEUES, 1024);
     }
 

@@ -3,7 +3,6 @@ package io.trijet.mirror;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.trijet.protocol.Attributes;
 import io.trijet.protocol.EditRequest;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.body.TopicConfig;
@@ -11,6 +10,8 @@ import io.trijet.protocol.edit.BrokerSelection;
 import io.trijet.protocol.edit.ConfigPatch;
 import io.trijet.protocol.edit.Difference;
 import io.trijet.protocol.edit.Edit;
+import io.trijet.protocol.setting.Setting;
+import io.trijet.protocol.setting.TopicSettings;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -29,7 +30,7 @@ final class TopicCopier {
     /// The attributes that are copied, most widely supported first. RocketMQ has no size limit, and its version 4
     /// ignores all attributes.
     private static final List<String> ATTRIBUTES =
-            List.of(TopicConfig.MESSAGE_TYPE, Attributes.RESERVE_TIME, Attributes.RESERVE_SIZE);
+            TopicSettings.ALL.attributes().stream().map(Setting::storedName).toList();
 
     /// A topic of the source. `isStrict` is true for a priority topic on a single shard; priorities apply only
     /// within a shard.

@@ -48,6 +48,7 @@ final class OneQueueSite {
     long maxDurableOffset = Long.MAX_VALUE;
     boolean hasTopic = true;
     int topicUpdateCount;
+    String topicAttributes = "";
     int groupsQueryCode = ResponseCode.NO_PERMISSION;
 
     private final Map<Integer, CompletableFuture<Void>> delays = new TreeMap<>();
@@ -103,6 +104,7 @@ final class OneQueueSite {
             case RequestCode.GET_ALL_TOPIC_CONFIG -> topics();
             case RequestCode.UPDATE_AND_CREATE_TOPIC -> {
                 topicUpdateCount++;
+                topicAttributes = String.valueOf(call.fields().get("attributes"));
                 yield success(Response.NO_BODY);
             }
             case RequestCode.GET_MIN_OFFSET, RequestCode.SEARCH_OFFSET_BY_TIMESTAMP -> success("offset", minOffset);

@@ -6,10 +6,11 @@ import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.edit.Difference;
 import io.trijet.protocol.edit.ExpectedState;
 import io.trijet.protocol.edit.Preview;
+import io.trijet.protocol.setting.TopicSettings;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 
@@ -45,20 +46,15 @@ public final class Previews {
     /// Returns whether the change may reduce retention. This includes any switch between a per-topic retention time
     /// and that of the commit log, because either may be shorter.
     private static boolean mayReduceRetention(TopicConfig before, TopicConfig after) {
+        var was = TopicSettings.RETENTION.valueIn(before);
+        var is = TopicSettings.RETENTION.valueIn(after);
         return maxBytes(after) < maxBytes(before)
-                || hours(after).isPresent() != hours(before).isPresent()
-                || hours(after).orElse(0) < hours(before).orElse(0);
-    }
-
-    private static Optional<Integer> hours(TopicConfig topic) {
-        return Optional.ofNullable(topic.attributes().get(Attributes.RESERVE_TIME))
-                .filter(text -> text.matches("[1-9][0-9]{0,8}"))
-                .map(Integer::valueOf);
+                || is.isPresent() != was.isPresent()
+                || is.orElse(Duration.ZERO).compareTo(was.orElse(Duration.ZERO)) < 0;
     }
 
     private static long maxBytes(TopicConfig topic) {
-        return Attributes.reservedBytes(topic.attributes().getOrDefault(Attributes.RESERVE_SIZE, ""))
-                .orElse(Long.MAX_VALUE);
+        return TopicSettings.RETENTION_SIZE.valueIn(topic).orElse(Long.MAX_VALUE);
     }
 
     private static QueueSet writable(SortedMap<String, TopicConfig> byBroker) {

@@ -12,12 +12,12 @@ import io.trijet.environment.Address;
 import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.NodeId;
 import io.trijet.environment.Scope;
-import io.trijet.protocol.Attributes;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.message.MessageDraft;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.protocol.message.WireHost;
+import io.trijet.protocol.setting.TopicSettings;
 import io.trijet.replication.Acknowledgement;
 import io.trijet.replication.CheckpointSource;
 import io.trijet.replication.FeatureLevel;
@@ -334,7 +334,7 @@ public final class ShardFixture {
     }
 
     public void retainHours(String topic, int hours) {
-        putTopic(topic, Map.of(Attributes.RESERVE_TIME, Integer.toString(hours)));
+        putTopic(topic, Map.of(TopicSettings.RETENTION.storedName(), Integer.toString(hours)));
     }
 
     /// Appends messages, and lets a second pass.

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
-import io.trijet.replication.FeatureLevel;
 
 import io.trijet.cluster.config.Limit;
 import io.trijet.cluster.config.LiveSettings;
@@ -9,6 +8,7 @@ import io.trijet.cluster.config.NodeConfig.Settings;
 import io.trijet.cluster.config.SettingsReader;
 import io.trijet.cluster.config.TransactionLimits;
 import io.trijet.environment.NodeId;
+import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.ReplicationConfig;
 import io.trijet.storage.DivergedLimits;
 import io.trijet.storage.Retention;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
-import io.trijet.protocol.Attributes;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.access.Acl;
 import io.trijet.protocol.body.AclInfo;
@@ -65,9 +64,8 @@ enum EditedResource {
 
     private List<String> keys() {
         return switch (this) {
-            case TOPIC -> List.of("readQueueNums", "writeQueueNums", Attributes.RESERVE_TIME, Attributes.RESERVE_SIZE);
-            case GROUP ->
-                List.of("retryMaxTimes", "consumeEnable", "consumeMessageOrderly", Attributes.PRIORITY_FACTOR);
+            case TOPIC -> List.of("readQueueNums", "writeQueueNums", "reserve.time", "reserve.size");
+            case GROUP -> List.of("retryMaxTimes", "consumeEnable", "consumeMessageOrderly", "priority.factor");
             case USER -> List.of("enabled", "policy");
             case QUOTAS -> List.of("quota-in", "quota-out", "quota-connections");
             case SETTINGS -> List.of("edited-a", "edited-b", "edited-c");
@@ -86,10 +84,9 @@ enum EditedResource {
 
     private static String drawValue(String key, RandomGenerator chance, int unique) {
         return switch (key) {
-            case "readQueueNums", "writeQueueNums", Attributes.PRIORITY_FACTOR ->
-                Integer.toString(chance.nextInt(1, 5));
+            case "readQueueNums", "writeQueueNums", "priority.factor" -> Integer.toString(chance.nextInt(1, 5));
             case "consumeEnable", "consumeMessageOrderly", "enabled" -> Boolean.toString(chance.nextBoolean());
-            case Attributes.RESERVE_SIZE -> unique + "MiB";
+            case "reserve.size" -> unique + "MiB";
             case "quota-in", "quota-out" -> unique + "/s";
             case "policy" -> chance.nextBoolean() ? "allow" : "deny";
             default -> Integer.toString(unique);

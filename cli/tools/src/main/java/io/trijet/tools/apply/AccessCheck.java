@@ -5,7 +5,6 @@ import io.trijet.protocol.access.Acl;
 import io.trijet.protocol.access.RoleName;
 import io.trijet.protocol.access.UserRules;
 import io.trijet.protocol.body.CatalogLimits;
-import io.trijet.protocol.body.CatalogLimits.Gated;
 import io.trijet.protocol.body.UserAccount;
 import io.trijet.protocol.body.UserInfo;
 import io.trijet.tools.apply.WantedState.Section;
@@ -22,7 +21,7 @@ record AccessCheck(WantedState wanted, PresentState present, Plan plan, CatalogL
         for (var user : access.creations()) {
             var place = placeOf(user.name());
             UserRules.validateName(user.name()).ifPresent(why -> faults.add(place, why.message()));
-            PlanCheck.require(Gated.USERS, limits, place, faults);
+            PlanCheck.require(CatalogLimits.USERS, limits, place, faults);
             if (++userCount > maxUsers)
                 faults.add(place, "this would exceed the limit of " + maxUsers + " users (max-users)");
         }
@@ -32,7 +31,7 @@ record AccessCheck(WantedState wanted, PresentState present, Plan plan, CatalogL
                         .ifPresent(why -> faults.add(placeOf(user.name()), why.message())));
         access.roles().forEach((user, roles) -> {
             var place = wanted.places().of(Section.USERS, user, UserReader.ROLES);
-            PlanCheck.require(Gated.ROLES, limits, place, faults);
+            PlanCheck.require(CatalogLimits.ROLES, limits, place, faults);
             if (roles.size() > UserRules.MAX_ROLES_OF_USER)
                 faults.add(place, "a user can have at most " + UserRules.MAX_ROLES_OF_USER + " roles");
         });
@@ -65,7 +64,7 @@ record AccessCheck(WantedState wanted, PresentState present, Plan plan, CatalogL
                 faults.add(place, "at most " + UserRules.MAX_POLICY_ENTRIES + " policies are allowed: use prefixes");
             if (!RoleName.isRole(put.user())) continue;
             var role = RoleName.of(put.user());
-            PlanCheck.require(Gated.ROLES, limits, place, faults);
+            PlanCheck.require(CatalogLimits.ROLES, limits, place, faults);
             UserRules.validateName(role).ifPresent(why -> faults.add(place, why.message()));
             if (roles.add(role) && roles.size() > UserRules.MAX_ROLES)
                 faults.add(place, "this would exceed the limit of " + UserRules.MAX_ROLES + " roles");

@@ -177,9 +177,11 @@ public final class ClusterFiles {
                 faults.addUnknown(member, "a " + settings.what(), settings.keys());
                 continue;
             }
-            var taken = setting.get().values();
-            var value = member.value().text().flatMap(taken.read());
-            if (value.isEmpty()) faults.add(member.value().place(), member.key() + " is " + taken.expected());
+            var value = member.value().text().flatMap(setting.get()::canonical);
+            if (value.isEmpty())
+                faults.add(
+                        member.value().place(),
+                        member.key() + " is " + setting.get().type().expected());
             else values.put(member.key(), value.get());
         }
         return values;

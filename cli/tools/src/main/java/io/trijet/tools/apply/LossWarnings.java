@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.apply;
 
-import io.trijet.protocol.Attributes;
 import io.trijet.protocol.body.Account;
 import io.trijet.protocol.body.Accounts;
 import io.trijet.protocol.body.Drop;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.body.TopicStats;
 import io.trijet.protocol.edit.Difference;
+import io.trijet.protocol.setting.TopicSettings;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.TopicAdmin;
 import java.time.Duration;
@@ -98,13 +98,13 @@ record LossWarnings(TopicAdmin admin, long nowMillis) {
         shorterTime(steps).ifPresent(warnings::add);
         var timeless = where(steps, (was, is) -> time(was).isPresent() && time(is).isEmpty());
         if (!timeless.isEmpty())
-            warnings.add("without its retention of " + ReservedTime.of(timeless.getFirst().before)
+            warnings.add("without its retention of " + TopicSettings.RETENTION.textIn(timeless.getFirst().before)
                     + " the topic falls back to the log's retention; if that is shorter, this deletes "
                     + sum(timeless, (_, stats) -> MessageCount.someOf(stored(stats, _ -> true))));
         var smaller = where(steps, (was, is) -> bytes(is) < bytes(was));
         if (!smaller.isEmpty())
-            warnings.add("a retention size of " + ReservedSize.of(smaller.getFirst().after) + " deletes "
-                    + sum(smaller, this::tooLarge).roughly() + " now");
+            warnings.add("a retention size of " + TopicSettings.RETENTION_SIZE.textIn(smaller.getFirst().after)
+                    + " deletes " + sum(smaller, this::tooLarge).roughly() + " now");
         var narrower = where(steps, (was, is) -> is.readQueues() < was.readQueues());
         var hidden = sum(narrower, (step, stats) -> inQueues(stats, queueId -> queueId >= step.after.readQueues()));
         if (!hidden.isZero()) warnings.add("reducing the read queues hides " + hidden + " from consumers");
@@ -123,8 +123,8 @@ record LossWarnings(TopicAdmin admin, long nowMillis) {
         var count = sum(shorter, this::tooOld);
         if (count.isZero()
                 && shorter.stream().allMatch(step -> time(step.before).isEmpty())) return Optional.empty();
-        return Optional.of("a retention of " + ReservedTime.of(shorter.getFirst().after) + " deletes " + count
-                + " now, and the others when they reach that age");
+        return Optional.of("a retention of " + TopicSettings.RETENTION.textIn(shorter.getFirst().after) + " deletes "
+                + count + " now, and the others when they reach that age");
     }
 
     private MessageCount tooOld(Step step, TopicStats stats) throws Failure {
@@ -182,13 +182,10 @@ record LossWarnings(TopicAdmin admin, long nowMillis) {
     }
 
     private static Optional<Duration> time(TopicConfig topic) {
-        return Optional.ofNullable(topic.attributes().get(Attributes.RESERVE_TIME))
-                .filter(hours -> hours.matches("[1-9][0-9]{0,8}"))
-                .map(hours -> Duration.ofHours(Long.parseLong(hours)));
+        return TopicSettings.RETENTION.valueIn(topic);
     }
 
     private static long bytes(TopicConfig topic) {
-        return Attributes.reservedBytes(topic.attributes().getOrDefault(Attributes.RESERVE_SIZE, ""))
-                .orElse(Long.MAX_VALUE);
+        return TopicSettings.RETENTION_SIZE.valueIn(topic).orElse(Long.MAX_VALUE);
     }
 }

@@ -9,6 +9,7 @@ import io.trijet.protocol.edit.Difference;
 import io.trijet.protocol.edit.Edit;
 import io.trijet.protocol.edit.Preview;
 import io.trijet.protocol.name.Names;
+import io.trijet.protocol.setting.TopicSettings;
 import io.trijet.tools.apply.Change.Kind;
 import io.trijet.tools.exit.Failure;
 import java.util.ArrayList;
@@ -128,6 +129,6 @@ public record Plan(
 
     private boolean hasOwnRetention(String topic) {
         return topics.after(topic).values().stream()
-                .anyMatch(config -> !ReservedTime.of(config).isEmpty());
+                .anyMatch(config -> TopicSettings.RETENTION.valueIn(config).isPresent());
     }
 }

@@ -1,20 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.apply;
 
-import io.trijet.protocol.Attributes;
 import io.trijet.protocol.body.CatalogLimits;
-import io.trijet.protocol.body.CatalogLimits.Gated;
-import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.NamedConfig;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.name.Names;
 import io.trijet.protocol.name.SettingScope;
 import io.trijet.protocol.name.SettingScope.Kind;
+import io.trijet.protocol.setting.DeclaredSettings;
+import io.trijet.protocol.setting.GroupSettings;
+import io.trijet.protocol.setting.TopicSettings;
 import io.trijet.protocol.text.NearestName;
 import io.trijet.tools.apply.WantedState.Section;
 import io.trijet.tools.exit.Failure;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -32,11 +30,17 @@ import java.util.stream.Collectors;
 /// Limits are checked with the values that they have after the plan's own settings are applied. A limit that the
 /// cluster does not report is not checked.
 public record PlanCheck(WantedState wanted, PresentState present, Plan plan, ClusterFacts facts) {
+    private static final String FINISHED_UPGRADE = "a finished upgrade: run 'trijet upgrade --finish'";
+
     /// Throws a failure that lists the changes that the cluster would reject, if there are any.
     public void requireAccepted() throws Failure {
         var faults = new FileErrors();
         plan.topics().puts().values().forEach(topics -> topics.forEach(topic -> check(topic, faults)));
-        plan.groups().puts().values().forEach(groups -> groups.forEach(group -> check(group, faults)));
+        plan.groups()
+                .puts()
+                .values()
+                .forEach(groups -> groups.forEach(
+                        group -> checkSettings(GroupSettings.ALL, group, Section.GROUPS, wanted.groups(), faults)));
         checkCounts(faults);
         new AccessCheck(wanted, present, plan, facts.limits()).check(faults);
         faults.check();
@@ -49,32 +53,35 @@ public record PlanCheck(WantedState wanted, PresentState present, Plan plan, Clu
             faults.add(wanted.places().of(Section.TOPICS, name), "topic " + name + " is a system topic");
         int max = limit(CatalogLimits.MAX_QUEUES);
         var tooMany = "a topic can have at most " + max + " queues: " + CatalogLimits.MAX_QUEUES;
-        if (topic.writeQueues() > max) faults.add(at.apply("queues"), tooMany);
-        else if (topic.readQueues() > max) faults.add(at.apply("read-queues"), tooMany);
-        var hours = new TreeMap<>(topic.attributes());
-        hours.keySet().retainAll(Set.of(Attributes.RESERVE_TIME));
-        if (Attributes.OF_TOPIC
-                .validate(name, Collections.emptySortedMap(), hours)
-                .isPresent()) faults.add(at.apply("retention"), "retention can be at most 99 years");
-        if (!ReservedTime.of(topic).isEmpty())
-            require(Gated.TOPIC_RETENTION, facts.limits(), at.apply("retention"), faults);
-        if (!ReservedSize.of(topic).isEmpty())
-            require(Gated.TOPIC_RETENTION, facts.limits(), at.apply("retention-size"), faults);
-        if (topic.hasPriorities()) require(Gated.PRIORITIES, facts.limits(), at.apply("type"), faults);
+        if (topic.writeQueues() > max) faults.add(at.apply(TopicSettings.QUEUES.key()), tooMany);
+        else if (topic.readQueues() > max) faults.add(at.apply(TopicSettings.READ_QUEUES.key()), tooMany);
+        checkSettings(TopicSettings.ALL, topic, Section.TOPICS, wanted.topics(), faults);
     }
 
-    private void check(GroupConfig group, FileErrors faults) {
-        if (group.retryPolicy().isPresent())
-            require(
-                    Gated.RETRY_DELAYS,
-                    facts.limits(),
-                    wanted.places().of(Section.GROUPS, group.name(), "retry-delays"),
-                    faults);
+    /// Checks the ranges of the values that the files give, and the requirements of all values.
+    private <C extends NamedConfig<C>> void checkSettings(
+            DeclaredSettings<C> settings,
+            C config,
+            Section section,
+            Map<String, Map<String, String>> inFiles,
+            FileErrors faults) {
+        var given = inFiles.getOrDefault(config.name(), Map.of());
+        for (var setting : settings.all()) {
+            var key = setting.key();
+            if (given.containsKey(key) && !setting.isInRange(config))
+                faults.add(
+                        wanted.places().of(section, config.name(), key),
+                        key + " can be " + setting.type().range());
+            setting.requirementIn(config)
+                    .filter(needed -> facts.limits().unavailable().contains(needed.name()))
+                    .ifPresent(needed -> faults.add(
+                            wanted.places().of(section, config.name(), key),
+                            "this requires " + (needed.needsRaft() ? "mode raft and " : "") + FINISHED_UPGRADE));
+        }
     }
 
-    static void require(Gated feature, CatalogLimits limits, Place place, FileErrors faults) {
-        if (limits.unavailable().contains(feature))
-            faults.add(place, "this requires a finished upgrade: run 'trijet upgrade --finish'");
+    static void require(String feature, CatalogLimits limits, Place place, FileErrors faults) {
+        if (limits.unavailable().contains(feature)) faults.add(place, "this requires " + FINISHED_UPGRADE);
     }
 
     /// Checks the limits on the number of groups and topics, including each group's retry topic. Groups and topics

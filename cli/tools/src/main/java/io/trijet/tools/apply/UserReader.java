@@ -2,6 +2,7 @@
 package io.trijet.tools.apply;
 
 import io.trijet.protocol.access.PolicyEntry;
+import io.trijet.protocol.setting.BooleanType;
 import io.trijet.tools.apply.SecretSource.Found;
 import io.trijet.tools.apply.YamlValue.Member;
 import java.util.List;
@@ -54,9 +55,10 @@ record UserReader(SecretSource secrets, PolicyReader policyReader, FileErrors fa
     }
 
     private Optional<Boolean> readBoolean(Member member) {
-        var parsed = member.value().text().flatMap(Values.BOOLEAN.read());
-        if (parsed.isEmpty()) faults.add(member.value().place(), member.key() + " is " + Values.BOOLEAN.expected());
-        return parsed.map(Boolean::parseBoolean);
+        var type = new BooleanType();
+        var parsed = member.value().text().flatMap(type::read);
+        if (parsed.isEmpty()) faults.add(member.value().place(), member.key() + " is " + type.expected());
+        return parsed;
     }
 
     private Optional<List<String>> names(Member member) {

@@ -6,18 +6,15 @@ import io.trijet.api.answer.ConsolePages;
 import io.trijet.api.answer.GroupAccount;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.edit.BrokerSelection;
-import io.trijet.protocol.edit.ConfigPatch;
 import io.trijet.protocol.edit.Edit;
+import io.trijet.protocol.setting.GroupSettings;
 import io.trijet.tools.apply.GroupWarnings;
-import io.trijet.tools.apply.RetryDelays;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -53,7 +50,7 @@ public final class GroupCommand {
                         group.broadcastEnabled(),
                         group.orderly(),
                         group.maxRetries(),
-                        RetryDelays.of(group),
+                        GroupSettings.RETRY_DELAYS.textIn(group),
                         Optional.ofNullable(totals.get(group.name()))))
                 .sorted(Comparator.comparing(Row::group))
                 .toList();
@@ -83,47 +80,17 @@ public final class GroupCommand {
                                 .orElse(AccountText.UNKNOWN)));
     }
 
-    /// The settings that `create` can give a group.
-    static final class GroupOptions {
-        @Option(
-                names = "--ordered",
-                negatable = true,
-                description = "deliver each queue in order to version 5 and POP consumers")
-        private @Nullable Boolean ordered;
-
-        @Option(
-                names = "--max-retries",
-                paramLabel = "COUNT",
-                description = "how often a failed message is retried before it is dead-lettered;"
-                        + " push consumers of the remoting protocol use their own maxReconsumeTimes")
-        private @Nullable Integer maxRetries;
-
-        @Option(
-                names = "--retry-delays",
-                paramLabel = "TIME",
-                split = ",",
-                description = "the delay before each retry, such as 1s,10s,5m;"
-                        + " the last one is repeated; 'default' uses the cluster's delays")
-        private List<String> delays = new ArrayList<>();
-
-        /// Returns a patch with the given options and nothing else.
-        ConfigPatch patch() throws Failure {
-            var patch = delays.isEmpty()
-                    ? ConfigPatch.NONE
-                    : Failure.checked(
-                            () -> RetryDelays.patch(ConfigPatch.NONE, String.join(",", delays)),
-                            "write --retry-delays as 1s,10s,5m");
-            if (ordered != null) patch = patch.with("consumeMessageOrderly", ordered);
-            if (maxRetries != null) patch = patch.with("retryMaxTimes", maxRetries);
-            return patch;
-        }
-    }
-
-    @Command(description = "Creates a group, or updates an existing one, which keeps its other settings.")
-    int create(@Mixin CommandContext context, @Parameters(paramLabel = GROUP) String group, @Mixin GroupOptions options)
+    @Command(
+            description = "Creates a group, or updates an existing one, which keeps its other settings.",
+            modelTransformer = SettingOptions.OfGroup.class)
+    int create(
+            @Mixin CommandContext context, @Parameters(paramLabel = GROUP) String group, @Mixin SettingOptions options)
             throws Failure {
         var edit = new Edit.PutGroup(
-                GroupConfig.named(group), options.patch(), Edit.Mode.CREATE_OR_ALTER, BrokerSelection.ALL);
+                GroupConfig.named(group),
+                options.patch(GroupSettings.ALL),
+                Edit.Mode.CREATE_OR_ALTER,
+                BrokerSelection.ALL);
         context.admin().editor().apply(edit);
         return context.done(Map.of("created", group), "group " + group + " is ready");
     }

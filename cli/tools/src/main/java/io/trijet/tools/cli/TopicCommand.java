@@ -6,13 +6,11 @@ import io.trijet.protocol.Permission;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.edit.BrokerSelection;
-import io.trijet.protocol.edit.ConfigPatch;
 import io.trijet.protocol.edit.Difference;
 import io.trijet.protocol.edit.Edit;
 import io.trijet.protocol.edit.Preview;
+import io.trijet.protocol.setting.TopicSettings;
 import io.trijet.tools.apply.PresentState;
-import io.trijet.tools.apply.ReservedSize;
-import io.trijet.tools.apply.ReservedTime;
 import io.trijet.tools.apply.TopicWarnings;
 import io.trijet.tools.cli.TopicListing.Row;
 import io.trijet.tools.exit.ExitCode;
@@ -37,14 +35,7 @@ import picocli.CommandLine.Parameters;
         description = "Lists and changes topics.")
 public final class TopicCommand {
     private static final String TOPIC = "TOPIC";
-    private static final String QUEUES = "the number of queues on each broker name; if it is reduced,"
-            + " the other queues stay readable (default: 8, or the current number)";
-    private static final int NEW_QUEUES = 8;
     private static final int MAX_ATTEMPTS = 3;
-    private static final String RETENTION =
-            "how long its messages are retained, such as 12h or 30d; default: the retention of the nodes' log";
-    private static final String SIZE = "the space that its messages may use on each broker name,"
-            + " such as 10GiB; the oldest are deleted first; default: unlimited";
     private static final String EVERYWHERE = "also create an existing topic on the broker names that lack it";
 
     @Command(description = "Lists all topics with their queues.")
@@ -70,17 +61,8 @@ public final class TopicCommand {
         return ExitCode.DONE;
     }
 
-    /// The options of `topic create`. Settings that are not specified stay unchanged.
-    static final class CreateOptions {
-        @Option(names = "--queues", paramLabel = "N", description = QUEUES)
-        private Optional<Integer> queues = Optional.empty();
-
-        @Option(names = "--retention", paramLabel = "TIME", description = RETENTION)
-        private Optional<String> retention = Optional.empty();
-
-        @Option(names = "--retention-size", paramLabel = "SIZE", description = SIZE)
-        private Optional<String> size = Optional.empty();
-
+    /// The options that say on which broker names `topic create` acts.
+    static final class BrokerOptions {
         @Option(names = "--all-broker-names", description = EVERYWHERE)
         private boolean isEverywhere;
 
@@ -89,36 +71,6 @@ public final class TopicCommand {
                 paramLabel = "NAME",
                 description = "create or change it on this broker name only")
         private Optional<String> broker = Optional.empty();
-
-        @Option(
-                names = "--type",
-                paramLabel = "TYPE",
-                description = "the message type that version 5 clients may send:"
-                        + " ${COMPLETION-CANDIDATES} (default: all except priorities)")
-        private Optional<Type> type = Optional.empty();
-
-        enum Type {
-            NORMAL,
-            FIFO,
-            DELAY,
-            TRANSACTION,
-            PRIORITY,
-            MIXED
-        }
-
-        /// Returns a patch with the given options and nothing else.
-        ConfigPatch patch() throws Failure {
-            var resized = queues.map(count -> ConfigPatch.NONE.with(ConfigPatch.QUEUES, count))
-                    .orElse(ConfigPatch.NONE);
-            var typed = type.map(kind -> resized.withAttribute(TopicConfig.MESSAGE_TYPE, kind.name()))
-                    .orElse(resized);
-            var timed = Failure.checked(
-                    () -> retention.map(time -> ReservedTime.patch(typed, time)).orElse(typed),
-                    "write --retention 30d");
-            return Failure.checked(
-                    () -> size.map(limit -> ReservedSize.patch(timed, limit)).orElse(timed),
-                    "write --retention-size 10GiB");
-        }
 
         BrokerSelection brokers(ClusterAdmin cluster) throws Failure {
             if (broker.isEmpty()) return isEverywhere ? BrokerSelection.ALL : BrokerSelection.PRESENT;
@@ -131,23 +83,29 @@ public final class TopicCommand {
         }
     }
 
-    @Command(description = "Creates a topic, or changes it on the broker names that have it.")
+    @Command(
+            description = "Creates a topic, or changes it on the broker names that have it.",
+            modelTransformer = SettingOptions.OfTopic.class)
     int create(
             @Mixin CommandContext context,
             @Parameters(paramLabel = TOPIC) String topic,
-            @Mixin CreateOptions wanted,
+            @Mixin SettingOptions settings,
+            @Mixin BrokerOptions wanted,
             @Mixin Confirmation confirmation)
             throws Failure {
-        var patch = wanted.patch();
+        var patch = settings.patch(TopicSettings.ALL);
         var cluster = context.admin();
-        var initial = TopicConfig.of(topic, wanted.queues.orElse(NEW_QUEUES), Permission.READ_WRITE);
+        int queues =
+                settings.given(TopicSettings.QUEUES).map(Integer::valueOf).orElse(TopicSettings.QUEUES.defaultValue());
+        var initial = TopicConfig.of(topic, queues, Permission.READ_WRITE);
         var edit = new Edit.PutTopic(initial, patch, Edit.Mode.CREATE_OR_ALTER, wanted.brokers(cluster));
         var preview = confirmAndApply(edit, cluster, confirmation, context.output);
         var change = (Difference.OfTopic) preview.differences().getFirst();
         var row = Row.of(change.after(), false);
         var readable = row.readQueues() > row.writeQueues() ? " (consumers read " + row.readQueues() + ")" : "";
-        var kept = wanted.retention.map(time -> ", retention " + time).orElse("")
-                + wanted.size.map(limit -> ", retention size " + limit).orElse("");
+        var kept = new StringBuilder();
+        for (var setting : TopicListing.SETTINGS)
+            settings.given(setting).ifPresent(text -> kept.append(", " + TopicListing.words(setting) + " " + text));
         var where = change.after().size() < preview.brokerNames().size()
                 ? ", on " + String.join(", ", change.after().keySet()) + " only"
                 : "";

@@ -21,8 +21,6 @@ record Inventory(
         SortedMap<String, List<ClientConnection>> producers,
         List<UserInfo> users,
         List<Acl> acls) {
-    private static final String FIFO = "FIFO";
-
     Inventory {
         brokers = List.copyOf(brokers);
         consumers = List.copyOf(consumers);
@@ -55,7 +53,7 @@ record Inventory(
     SortedSet<String> orderedTopics() {
         var ordered = new TreeSet<String>();
         topics().forEach((name, topic) -> {
-            if (topic.ordered() || FIFO.equals(topic.attributes().get("message.type"))) ordered.add(name);
+            if (topic.isFifo()) ordered.add(name);
         });
         for (var consumer : consumers) if (consumer.isOrderly()) ordered.addAll(consumer.topics());
         ordered.retainAll(topics().keySet());

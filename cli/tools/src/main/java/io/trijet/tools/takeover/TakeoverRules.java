@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.takeover;
 
-import io.trijet.protocol.Attributes;
 import io.trijet.protocol.Limits;
 import io.trijet.protocol.NameRules;
 import io.trijet.protocol.body.ClientConnection;
@@ -9,13 +8,15 @@ import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.json.MalformedJsonException;
+import io.trijet.protocol.setting.GroupSettings;
+import io.trijet.protocol.setting.TopicSettings;
 import io.trijet.protocol.text.InvalidValue;
 import io.trijet.tools.takeover.Finding.Verdict;
 import io.trijet.tools.wire.SystemNames;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -85,8 +86,7 @@ final class TakeoverRules {
     /// Returns the reason why the topic cannot be created in Trijet, or empty if it can.
     static Optional<InvalidValue> fault(TopicConfig topic) {
         return NameRules.validateTopic(topic.name(), Limits.DEFAULT)
-                .or(() -> Attributes.OF_TOPIC.validate(
-                        "topic " + topic.name(), Collections.emptySortedMap(), topic.attributes()));
+                .or(() -> TopicSettings.ALL.validateAttributes(topic, Map.of()));
     }
 
     /// Returns the reason why the consumer group cannot be created in Trijet, or empty if it can.
@@ -94,8 +94,7 @@ final class TakeoverRules {
         try {
             var config = GroupConfig.fromJson(group);
             return NameRules.validateGroup(name, Limits.DEFAULT)
-                    .or(() -> Attributes.OF_GROUP.validate(
-                            "group " + name, Collections.emptySortedMap(), config.attributes()));
+                    .or(() -> GroupSettings.ALL.validateAttributes(config, Map.of()));
         } catch (MalformedJsonException e) {
             return Optional.of(new InvalidValue(String.valueOf(e.getMessage())));
         }

@@ -3,10 +3,14 @@ package io.trijet.tools.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.protocol.setting.GroupSettings;
+import io.trijet.protocol.setting.Setting;
+import io.trijet.protocol.setting.TopicSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// `docs/apply.md` names every key that a file may have, and no other.
@@ -23,6 +27,34 @@ final class ApplyPageTest {
                 .results()
                 .map(match -> match.group(1))
                 .toList();
+    }
+
+    @Test
+    void the_page_has_a_row_with_the_declaration_of_every_setting() throws Exception {
+        var rows = Stream.concat(TopicSettings.ALL.all().stream(), GroupSettings.ALL.all().stream())
+                .map(ApplyPageTest::row)
+                .toList();
+
+        assertThat(Files.readAllLines(Path.of("..", "..", "docs", "apply.md"))).containsAll(rows);
+    }
+
+    private static String row(Setting<?, ?> setting) {
+        var cells = List.of(
+                code(setting.key()),
+                setting.type().expected(),
+                code(setting.defaultText()),
+                setting.text(),
+                setting.hasOption() ? "yes" : "",
+                code(setting.isAttribute() ? setting.storedName() : ""),
+                setting.requirement()
+                        .map(needed ->
+                                needed.subject() + ": level " + needed.level() + (needed.needsRaft() ? ", `raft`" : ""))
+                        .orElse(""));
+        return "| " + String.join(" | ", cells) + " |";
+    }
+
+    private static String code(String text) {
+        return text.isEmpty() ? "" : "`" + text + "`";
     }
 
     @Test

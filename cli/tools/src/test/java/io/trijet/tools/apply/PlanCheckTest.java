@@ -10,7 +10,6 @@ import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.CatalogLimits;
-import io.trijet.protocol.body.CatalogLimits.Gated;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.body.UserAccount;
@@ -52,7 +51,7 @@ final class PlanCheckTest {
                     new UserInfo("root", Optional.of("old"), Optional.of(true), Optional.of(true)),
                     List.of(),
                     Optional.empty())));
-    private Set<Gated> unavailable = Set.of();
+    private List<String> unavailable = List.of();
     private String self = "root";
 
     private PlanCheck check(String text) throws Failure {
@@ -112,7 +111,7 @@ final class PlanCheckTest {
 
     @Test
     void what_waits_for_the_end_of_an_upgrade_is_found() throws Exception {
-        unavailable = Set.of(Gated.values());
+        unavailable = List.of("USERS", "ROLES", "TOPIC_RETENTION", "PRIORITIES", "RETRY_DELAYS");
         assertRejected("topics: { a: { type: PRIORITY } }", "1:22", "upgrade --finish");
         assertRejected("topics: { a: { retention: 1h } }", "1:27", "upgrade --finish");
         assertRejected("groups: { g: { retry-delays: 1s } }", "1:30", "upgrade --finish");

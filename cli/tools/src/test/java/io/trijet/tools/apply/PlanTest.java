@@ -14,6 +14,7 @@ import io.trijet.protocol.body.UserAccount;
 import io.trijet.protocol.body.UserInfo;
 import io.trijet.protocol.edit.ConfigPatch;
 import io.trijet.protocol.edit.Edit;
+import io.trijet.protocol.setting.TopicSettings;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.ConflictFailure;
 import java.io.ByteArrayInputStream;
@@ -370,7 +371,8 @@ final class PlanTest {
                 .containsExactly("+ topic %DLQ%g: queues 1, retention 720h");
 
         var topics = List.of(
-                ReservedTime.patch(ConfigPatch.NONE, "720h").applyTo(topic("%DLQ%g", 1)), topic("%DLQ%other", 1));
+                TopicSettings.RETENTION.patch(ConfigPatch.NONE, "720h").applyTo(topic("%DLQ%g", 1)),
+                topic("%DLQ%other", 1));
         var present = present(topics, topics);
         var exported = ClusterFileWriter.describe(present);
         assertThat(exported).containsEntry("topics", Map.of("%DLQ%g", Map.of("retention", "720h")));
@@ -380,7 +382,8 @@ final class PlanTest {
 
     @Test
     void an_edit_names_only_keys_of_the_file() throws Exception {
-        var limited = List.of(ReservedSize.patch(ConfigPatch.NONE, "1MiB").applyTo(topic("a", 1)));
+        var limited = List.of(
+                TopicSettings.RETENTION_SIZE.patch(ConfigPatch.NONE, "1MiB").applyTo(topic("a", 1)));
         var edits = plan("topics: { a: { permission: read } }", present(limited, limited), false)
                 .topics()
                 .edits();

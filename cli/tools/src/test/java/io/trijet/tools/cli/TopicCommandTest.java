@@ -16,7 +16,7 @@ import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.edit.Difference;
 import io.trijet.protocol.json.Json;
 import io.trijet.protocol.json.JsonObject;
-import io.trijet.tools.apply.ReservedSize;
+import io.trijet.protocol.setting.TopicSettings;
 import io.trijet.tools.cli.TopicCluster.Run;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.wire.AnsweringBroker;
@@ -303,7 +303,9 @@ final class TopicCommandTest {
                 .contains("conflict", "the changes made so far remain")
                 .doesNotContain("nothing was changed");
         assertThat(apply("topics: { t: { queues: 5 } }").code()).isEqualTo(ExitCode.DONE);
-        assertThat(cluster.onEach.values()).extracting(ReservedSize::of).containsExactly("1GiB", "1GiB");
+        assertThat(cluster.onEach.values())
+                .extracting(TopicSettings.RETENTION_SIZE::textIn)
+                .containsExactly("1GiB", "1GiB");
     }
 
     @Test

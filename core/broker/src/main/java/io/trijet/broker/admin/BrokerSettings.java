@@ -9,8 +9,10 @@ import io.trijet.protocol.Fields;
 import io.trijet.protocol.HeapBytes;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.body.CatalogLimits;
-import io.trijet.protocol.body.CatalogLimits.Gated;
 import io.trijet.protocol.name.Names;
+import io.trijet.protocol.setting.GroupSettings;
+import io.trijet.protocol.setting.Requirement;
+import io.trijet.protocol.setting.TopicSettings;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.FlushMode;
 import io.trijet.replication.ReplicationMode;
@@ -19,6 +21,9 @@ import io.trijet.shard.feature.Feature;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -100,20 +105,23 @@ public final class BrokerSettings implements Feature {
                 CatalogLimits.MAX_QUEUES, settings.limits().count(Limit.MAX_QUEUES_PER_TOPIC),
                 CatalogLimits.MAX_GROUPS, settings.limits().count(Limit.MAX_SUBSCRIPTION_GROUPS),
                 CatalogLimits.MAX_USERS, settings.access().maxUsers());
-        var unavailable = Stream.of(Gated.values())
-                .filter(feature -> level.current() < levelOf(feature))
-                .collect(Collectors.toSet());
         return new CatalogLimits(
-                context.config().self().name(), counts, settings.access().mode() != AccessMode.DISABLED, unavailable);
+                context.config().self().name(), counts, settings.access().mode() != AccessMode.DISABLED, unavailable());
     }
 
-    private static int levelOf(Gated feature) {
-        return switch (feature) {
-            case USERS -> FeatureLevel.TIMERS;
-            case ROLES -> FeatureLevel.ROLES;
-            case TOPIC_RETENTION -> FeatureLevel.RETENTION;
-            case PRIORITIES, RETRY_DELAYS -> FeatureLevel.SESSIONS;
-        };
+    private List<String> unavailable() {
+        var names = new ArrayList<String>();
+        if (level.current() < FeatureLevel.TIMERS) names.add(CatalogLimits.USERS);
+        if (level.current() < FeatureLevel.ROLES) names.add(CatalogLimits.ROLES);
+        boolean isRaft = context.config().mode() == ReplicationMode.RAFT;
+        Stream.concat(TopicSettings.ALL.all().stream(), GroupSettings.ALL.all().stream())
+                .flatMap(setting -> setting.requirement().stream())
+                .filter(requirement -> !requirement.isMet(level.current(), isRaft))
+                .sorted(Comparator.comparingInt(Requirement::level))
+                .map(Requirement::name)
+                .distinct()
+                .forEach(names::add);
+        return names;
     }
 
     private static String masterRole(ReplicationMode mode) {

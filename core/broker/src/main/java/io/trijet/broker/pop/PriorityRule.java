@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.pop;
 
-import io.trijet.protocol.Attributes;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.setting.GroupSettings;
 import io.trijet.shard.state.QueueDeliveries;
 import java.util.Collection;
 import java.util.random.RandomGenerator;
@@ -23,8 +23,7 @@ final class PriorityRule {
     /// priorities do not starve.
     static boolean isByPriority(Request.Pop pop, TopicConfig topic, GroupConfig group, RandomGenerator chance) {
         if (!topic.hasPriorities() || pop.ordered() || pop.queueId() >= 0) return false;
-        int factor = Integer.parseInt(group.attributes().getOrDefault(Attributes.PRIORITY_FACTOR, "100"));
-        return chance.nextInt(PERCENT) < factor;
+        return chance.nextInt(PERCENT) < GroupSettings.PRIORITY_FACTOR.valueIn(group);
     }
 
     /// Returns true if a redelivery has waited so long that redeliveries take precedence over new messages.

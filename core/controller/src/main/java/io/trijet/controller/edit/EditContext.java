@@ -35,6 +35,10 @@ record EditContext(NodeConfig config, BrokerState state, FeatureLevel level, Pur
         return new BrokerScope(names.toList(), selected.isAll());
     }
 
+    DeclarationRules declarations() {
+        return new DeclarationRules(level, config.mode());
+    }
+
     boolean isValidated() {
         return purpose != Purpose.AUTO_CREATE;
     }

@@ -3,7 +3,6 @@ package io.trijet.controller.edit;
 
 import io.trijet.cluster.config.Limit;
 import io.trijet.controller.catalog.CatalogDeletions;
-import io.trijet.protocol.Attributes;
 import io.trijet.protocol.NameRules;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.ResponseCode;
@@ -13,8 +12,7 @@ import io.trijet.protocol.edit.Difference;
 import io.trijet.protocol.edit.Edit;
 import io.trijet.protocol.edit.EditRejection;
 import io.trijet.protocol.name.Names;
-import io.trijet.replication.FeatureLevel;
-import io.trijet.replication.LevelTooLow;
+import io.trijet.protocol.setting.GroupSettings;
 import io.trijet.shard.state.PerBroker;
 import io.trijet.shard.state.StateChange;
 import java.util.ArrayList;
@@ -28,8 +26,6 @@ import java.util.TreeMap;
 /// Missing retry topics are created by the record before it, so a group has its retry topic even if the leader fails
 /// between the two.
 record GroupEdits(EditContext context, PlanDraft draft) implements ConfigMerge.Rules<GroupConfig> {
-    private static final int MAX_RETRY_QUEUES = 64;
-
     Optional<EditRejection> plan(List<Edit.PutGroup> puts, List<Edit.DeleteGroup> deletions) {
         var merge = new ConfigMerge<>(context, draft.catalog().groupTable(), this);
         var rejection = Rejections.first(puts, merge::add).or(() -> put(merge));
@@ -113,19 +109,6 @@ record GroupEdits(EditContext context, PlanDraft draft) implements ConfigMerge.R
                 group.name(), context.config().settings().protocol());
         // A group that an earlier version stored under an invalid name can still be paused.
         if (name.isPresent() && mode != Edit.Mode.ALTER) return name.map(Rejections::invalid);
-        var attributes = Attributes.OF_GROUP.validate("group " + group.name(), attributesBefore, group.attributes());
-        if (attributes.isPresent()) return attributes.map(Rejections::invalid);
-        if (group.retryQueues() < 0 || group.retryQueues() > MAX_RETRY_QUEUES) {
-            return Optional.of(Rejections.invalid(
-                    "retryQueueNums must be 0 to " + MAX_RETRY_QUEUES + ", was " + group.retryQueues()));
-        }
-        if (group.maxRetries() < -1) {
-            return Optional.of(Rejections.invalid("retryMaxTimes must be -1 or more, was " + group.maxRetries()));
-        }
-        return group.retryPolicy()
-                .flatMap(_ -> context.level()
-                        .rejection(FeatureLevel.SESSIONS, "groups with their own retry policy")
-                        .map(LevelTooLow::message))
-                .map(Rejections::invalid);
+        return context.declarations().validate(GroupSettings.ALL, group, attributesBefore);
     }
 }

@@ -4,15 +4,13 @@ package io.trijet.controller.edit;
 import io.trijet.cluster.config.Limit;
 import io.trijet.cluster.config.NodeConfig;
 import io.trijet.controller.catalog.CatalogDeletions;
-import io.trijet.protocol.Attributes;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.edit.Difference;
 import io.trijet.protocol.edit.Edit;
 import io.trijet.protocol.edit.EditRejection;
 import io.trijet.protocol.name.Names;
-import io.trijet.replication.FeatureLevel;
-import io.trijet.replication.LevelTooLow;
+import io.trijet.protocol.setting.TopicSettings;
 import io.trijet.shard.state.PerBroker;
 import io.trijet.shard.state.StateChange;
 import io.trijet.shard.topic.BrokerTopics;
@@ -20,10 +18,8 @@ import io.trijet.shard.topic.FifoQueues;
 import io.trijet.storage.index.QueueKey;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.stream.Stream;
 
 /// Plans the edits of topics. One record creates and alters all of them, on all broker names.
 final class TopicEdits implements ConfigMerge.Rules<TopicConfig> {
@@ -108,27 +104,6 @@ final class TopicEdits implements ConfigMerge.Rules<TopicConfig> {
                         topics.isSystem(topic.name()),
                         config.limits().count(Limit.MAX_QUEUES_PER_TOPIC),
                         config.settings().protocol())
-                .or(() -> Attributes.OF_TOPIC
-                        .validate("topic " + topic.name(), attributesBefore, topic.attributes())
-                        .map(Rejections::invalid))
-                .or(() -> retentionFault(topic.attributes()))
-                .or(() -> topic.hasPriorities()
-                        ? context.level()
-                                .rejection(FeatureLevel.SESSIONS, "topics with priorities")
-                                .map(LevelTooLow::message)
-                                .map(Rejections::invalid)
-                        : Optional.empty());
-    }
-
-    private Optional<EditRejection> retentionFault(Map<String, String> attributes) {
-        boolean isOwn = Stream.of(Attributes.RESERVE_TIME, Attributes.RESERVE_SIZE)
-                .map(name -> attributes.getOrDefault(name, Attributes.NOT_RESERVED))
-                .anyMatch(value -> !value.equals(Attributes.NOT_RESERVED));
-        return isOwn
-                ? context.level()
-                        .rejection(FeatureLevel.RETENTION, "topics with their own retention period")
-                        .map(LevelTooLow::message)
-                        .map(Rejections::invalid)
-                : Optional.empty();
+                .or(() -> context.declarations().validate(TopicSettings.ALL, topic, attributesBefore));
     }
 }

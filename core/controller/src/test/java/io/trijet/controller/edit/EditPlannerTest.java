@@ -7,7 +7,6 @@ import io.trijet.cluster.config.Limit;
 import io.trijet.cluster.config.NodeConfig;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
-import io.trijet.protocol.Attributes;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.Previews;
 import io.trijet.protocol.access.Acl;
@@ -26,6 +25,7 @@ import io.trijet.protocol.edit.ExpectedState;
 import io.trijet.protocol.edit.Preview;
 import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.json.JsonValue;
+import io.trijet.protocol.setting.TopicSettings;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.FlushMode;
 import io.trijet.replication.ReplicationMode;
@@ -49,7 +49,7 @@ import org.junit.jupiter.api.Test;
 final class EditPlannerTest {
     private static final List<String> BROKERS = List.of("a", "b", "c");
     private static final ConfigPatch NONE = ConfigPatch.NONE;
-    private static final String SIZE = Attributes.RESERVE_SIZE;
+    private static final String SIZE = TopicSettings.RETENTION_SIZE.storedName();
 
     private final FeatureLevel level;
     private NodeConfig config = config(BROKERS);
@@ -288,13 +288,17 @@ final class EditPlannerTest {
     @Test
     void a_preview_warns_of_changes_that_harm_messages() {
         apply(topic(
-                "T", NONE.with("order", true).withAttribute(SIZE, "2MiB").withAttribute(Attributes.RESERVE_TIME, "5")));
-        assertThat(risks(topic("T", NONE.withoutAttribute(SIZE).withAttribute(Attributes.RESERVE_TIME, "6"))))
+                "T",
+                NONE.with("order", true)
+                        .withAttribute(SIZE, "2MiB")
+                        .withAttribute(TopicSettings.RETENTION.storedName(), "5")));
+        assertThat(risks(topic(
+                        "T", NONE.withoutAttribute(SIZE).withAttribute(TopicSettings.RETENTION.storedName(), "6"))))
                 .isEmpty();
         for (var patch : List.of(
                 NONE.withAttribute(SIZE, "1MiB"),
-                NONE.withAttribute(Attributes.RESERVE_TIME, "4"),
-                NONE.withoutAttribute(Attributes.RESERVE_TIME)))
+                NONE.withAttribute(TopicSettings.RETENTION.storedName(), "4"),
+                NONE.withoutAttribute(TopicSettings.RETENTION.storedName())))
             assertThat(risks(topic("T", patch))).containsExactly(Preview.Risk.SHORTENS_RETENTION);
         assertThat(risks(topic("T", NONE.with("readQueueNums", 2)))).containsExactly(Preview.Risk.HIDES_QUEUES);
         assertThat(risks(topic("T", NONE.with(ConfigPatch.QUEUES, 2)))).containsExactly(Preview.Risk.MOVES_KEYS);

@@ -3,10 +3,11 @@ package io.trijet.shard.log;
 
 import io.trijet.cluster.retention.ClusterRetention;
 import io.trijet.cluster.retention.ComparedSetting;
-import io.trijet.protocol.Attributes;
 import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.setting.TopicSettings;
 import io.trijet.shard.state.Catalog;
 import io.trijet.storage.index.TopicStarts;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 
 /// The retention times and size limits that the catalog gives a shard's topics, and which of them outlast the log's.
 /// Owned by the shard's lane.
@@ -48,8 +48,7 @@ final class RetentionTimes {
         for (var topic : catalog.topics()) {
             long millis = ownMillis(topic);
             if (millis > 0) retentions.put(topic.name(), millis);
-            Attributes.reservedBytes(attribute(topic, Attributes.RESERVE_SIZE))
-                    .ifPresent(max -> maxBytes.put(topic.name(), max));
+            TopicSettings.RETENTION_SIZE.valueIn(topic).ifPresent(max -> maxBytes.put(topic.name(), max));
         }
         longestMillis = longestMillis(catalog);
         return Optional.of(maxBytes);
@@ -88,10 +87,6 @@ final class RetentionTimes {
         return longest;
     }
 
-    private static String attribute(TopicConfig topic, String name) {
-        return topic.attributes().getOrDefault(name, Attributes.NOT_RESERVED);
-    }
-
     boolean isKeptLonger(String topic) {
         var own = retentions.get(topic);
         return own != null && isLongerThanTheLog(own);
@@ -107,11 +102,6 @@ final class RetentionTimes {
     /// Returns the topic's own retention time, or 0 if it has none. A non-numeric value, which version 0.1.0
     /// accepted, counts as none.
     static long ownMillis(TopicConfig topic) {
-        try {
-            long hours = Long.parseLong(attribute(topic, Attributes.RESERVE_TIME));
-            return TimeUnit.HOURS.toMillis(Math.max(0, hours));
-        } catch (NumberFormatException _) {
-            return 0;
-        }
+        return TopicSettings.RETENTION.valueIn(topic).orElse(Duration.ZERO).toMillis();
     }
 }

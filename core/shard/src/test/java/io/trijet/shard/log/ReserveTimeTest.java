@@ -3,8 +3,8 @@ package io.trijet.shard.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.protocol.Attributes;
 import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.setting.TopicSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /// How a stored `reserve.time` is read. Version 0.1.0 stored any text there.
 final class ReserveTimeTest {
     private static long millisOf(String stored) {
-        var attributes = new TreeMap<>(Map.of(Attributes.RESERVE_TIME, stored));
+        var attributes = new TreeMap<>(Map.of(TopicSettings.RETENTION.storedName(), stored));
         return RetentionTimes.ownMillis(TopicConfig.of("T", 1, 6).withAttributes(attributes));
     }
 

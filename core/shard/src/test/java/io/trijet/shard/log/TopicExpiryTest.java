@@ -3,7 +3,7 @@ package io.trijet.shard.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.protocol.Attributes;
+import io.trijet.protocol.setting.TopicSettings;
 import io.trijet.shard.ShardFixture;
 import io.trijet.shard.state.StateChange;
 import io.trijet.storage.index.TopicStarts;
@@ -153,7 +153,7 @@ final class TopicExpiryTest {
         shard.retainHours("audit", 720);
         shard.send("audit", 2);
         replaceLog();
-        shard.putTopic("audit", Map.of(Attributes.RESERVE_SIZE, "1GiB"));
+        shard.putTopic("audit", Map.of(TopicSettings.RETENTION_SIZE.storedName(), "1GiB"));
         replaceLog();
         assertThat(shard.minOffset("audit")).isZero();
 

@@ -100,6 +100,7 @@ final class ConsoleRoutes {
             return TopicPages.list(node.requiredView(), part(request, MAX_LISTED), kinds);
         });
         answer(routing, "topic", request -> topic(required(request, "name")));
+        answer(routing, "declarations", _ -> DeclarationPage.all());
         answer(routing, "traffic", request -> {
             var by = request.query().first("by").orElse("topic");
             return TrafficPages.list(cluster, node.requiredView(), by, part(request, MAX_LISTED));

@@ -4,7 +4,6 @@ package io.trijet.protocol.edit.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.trijet.protocol.Attributes;
 import io.trijet.protocol.CatalogRequest;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Permission;
@@ -29,6 +28,7 @@ import io.trijet.protocol.edit.ExpectedState;
 import io.trijet.protocol.edit.Preview;
 import io.trijet.protocol.name.ClientVersion;
 import io.trijet.protocol.name.SettingScope;
+import io.trijet.protocol.setting.TopicSettings;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +61,7 @@ final class EditClientTest {
     }
 
     private static TopicConfig limited(String size) {
-        return TOPIC.withAttributes(new TreeMap<>(Map.of(Attributes.RESERVE_SIZE, size)));
+        return TOPIC.withAttributes(new TreeMap<>(Map.of(TopicSettings.RETENTION_SIZE.storedName(), size)));
     }
 
     private EditResult apply(Edit... edits) {
@@ -110,7 +110,9 @@ final class EditClientTest {
                                 ? RequestCode.GET_TOPIC_CONFIG
                                 : RequestCode.GET_ALL_TOPIC_CONFIG);
 
-        apply(topic("t", ConfigPatch.NONE.withoutAttribute(Attributes.RESERVE_SIZE)), topic("t", WIDER));
+        apply(
+                topic("t", ConfigPatch.NONE.withoutAttribute(TopicSettings.RETENTION_SIZE.storedName())),
+                topic("t", WIDER));
         assertThat(cluster.topics.values()).containsOnly(TOPIC.withWriteQueues(9));
     }
 

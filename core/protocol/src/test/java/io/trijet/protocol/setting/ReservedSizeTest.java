@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.trijet.tools.apply;
+package io.trijet.protocol.setting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -29,23 +29,29 @@ final class ReservedSizeTest {
         "default, -1"
     })
     void a_size_becomes_the_attribute(String size, String value) {
-        assertThat(ReservedSize.patch(ConfigPatch.NONE, size).attributes().set())
+        assertThat(TopicSettings.RETENTION_SIZE
+                        .patch(ConfigPatch.NONE, size)
+                        .attributes()
+                        .set())
                 .isEqualTo(Map.of("reserve.size", value));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "0GiB", "100", "10Gb", "-1", "1000000TiB"})
     void other_sizes_are_rejected(String size) {
-        assertThatThrownBy(() -> ReservedSize.patch(ConfigPatch.NONE, size)).hasMessageContaining("'" + size + "'");
+        assertThatThrownBy(() -> TopicSettings.RETENTION_SIZE.patch(ConfigPatch.NONE, size))
+                .hasMessageContaining("'" + size + "'");
     }
 
     @Test
     void a_topic_without_a_size_of_its_own_shows_none() {
         var topic = TopicConfig.of("T", 8, 6);
-        assertThat(ReservedSize.of(topic)).isEmpty();
-        assertThat(ReservedSize.of(topic.withAttributes(new TreeMap<>(Map.of("reserve.size", "-1")))))
+        assertThat(TopicSettings.RETENTION_SIZE.textIn(topic)).isEmpty();
+        assertThat(TopicSettings.RETENTION_SIZE.textIn(
+                        topic.withAttributes(new TreeMap<>(Map.of("reserve.size", "-1")))))
                 .isEmpty();
-        assertThat(ReservedSize.of(topic.withAttributes(new TreeMap<>(Map.of("reserve.size", "2048MiB")))))
+        assertThat(TopicSettings.RETENTION_SIZE.textIn(
+                        topic.withAttributes(new TreeMap<>(Map.of("reserve.size", "2048MiB")))))
                 .isEqualTo("2GiB");
     }
 }
