@@ -80,8 +80,7 @@ public final class AppendReceiver {
         this.snapshot = new SnapshotReceiver(
                 parts.config().limits().checkpointBytes(), parts.store().newSpool(parts.tuning()));
         scope = Scope.on(parent);
-        // A member that has failed must leave its disk alone, which `attempt` ensures.
-        scope.whenClosed(() -> parts.local().attempt(this::release));
+        scope.whenClosed(this::release);
         aligning = parts.local().job(scope, "aligning the log", () -> repeat(Objects.requireNonNull(waiting)));
     }
 
@@ -441,9 +440,14 @@ public final class AppendReceiver {
     }
 
     /// Frees a partially received snapshot, and abandons a truncation that is being prepared.
-    private void release() throws IOException {
-        snapshot.discard();
-        parts.local().truncation().cancel();
+    private void release() {
+        try {
+            snapshot.discard();
+            // A member that has stopped must not change its disk.
+            if (!parts.local().isDead()) parts.local().truncation().cancel();
+        } catch (IOException e) {
+            context.fail(e);
+        }
     }
 
     private boolean keepsUnshared(LogPoint resumeAt) throws IOException {

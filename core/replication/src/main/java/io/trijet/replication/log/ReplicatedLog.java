@@ -486,9 +486,8 @@ public final class ReplicatedLog {
                 .whenUnreadable(this::recoverOrFail);
     }
 
-    /// Stops all further notifications and writes.
+    /// Stops all further notifications and writes, and closes the file of the safe end, also after a failure.
     public void close() {
-        if (isDead()) return;
         scope.close();
         try {
             store.safeEndFile().close();
