@@ -211,7 +211,8 @@ final class MachineFailures extends FaultSource {
         if (!member.machine().isUp() || member.wasWiped()) return;
         kill(member);
         boolean isSmaller = chance.nextBoolean() && cluster.plan().nodes() > 1;
-        var old = isSmaller ? member.withoutOneMember() : member.withoutOneShard();
-        if (member.rejects(old)) met(Situation.OLD_CONFIG_REFUSED);
+        var outdated = new OutdatedConfig(member);
+        var old = isSmaller ? outdated.withoutOneMember() : outdated.withoutOneShard();
+        if (outdated.isRejected(old)) met(Situation.OLD_CONFIG_REFUSED);
     }
 }

@@ -13,7 +13,6 @@ import io.trijet.environment.NodeId;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.ReplicationMetric;
-import io.trijet.replication.ReplicationView;
 import io.trijet.shard.view.NodeView;
 import io.trijet.simulation.checker.Violation;
 import io.trijet.world.SimulatedArchive;
@@ -29,7 +28,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -273,49 +271,12 @@ final class SimulatedCluster {
 
     /// Returns true if all members are serving, and each leader reports that all others vote and have caught up.
     boolean isHealthy() {
-        return areHealthy(_ -> true);
+        return new SimulatedHealth(this).areHealthy(_ -> true);
     }
 
     /// Returns true if the cluster is healthy, whatever the state of this member.
     boolean isHealthyWithout(SimulatedMember member) {
-        return areHealthy(node -> !node.equals(member.id()));
-    }
-
-    private boolean areHealthy(Predicate<NodeId> counts) {
-        var counted =
-                members.stream().filter(member -> counts.test(member.id())).toList();
-        return counted.stream().allMatch(member -> member.isAbsent() || member.isServing())
-                && bootstrappedShards().stream().allMatch(shard -> areHealthy(shard, counted, counts));
-    }
-
-    /// Returns the shards that have been bootstrapped, so that a node may have voted in them.
-    private List<String> bootstrappedShards() {
-        boolean areAll = members.stream()
-                .flatMap(member -> member.broker().stream())
-                .flatMap(broker -> broker.nodeList().added().stream())
-                .anyMatch(added -> !added.initialVoters().isEmpty());
-        return areAll ? shards() : initialShards();
-    }
-
-    private boolean areHealthy(String shard, List<SimulatedMember> counted, Predicate<NodeId> counts) {
-        var led = leader(shard).flatMap(member -> shard(member, shard)).map(NodeView.ShardView::replication);
-        return led.isPresent()
-                && counted.stream().noneMatch(member -> isLearner(member, led.get()))
-                && led.get().replicas().stream().allMatch(replica -> replica.inSync() || !counts.test(replica.node()));
-    }
-
-    /// Returns true if the member should be a voter but is still a learner. Uses both views, because the leader's
-    /// may predate the loss of the member's disk, and the member may not know the voters yet.
-    private static boolean isLearner(SimulatedMember member, ReplicationView led) {
-        return shard(member, led.shard()).stream()
-                .map(NodeView.ShardView::replication)
-                .filter(own -> shouldVote(member, own) || shouldVote(member, led))
-                .flatMap(own -> own.replicas().stream())
-                .anyMatch(row -> row.node().equals(member.id()) && row.role().equals("learner"));
-    }
-
-    private static boolean shouldVote(SimulatedMember member, ReplicationView view) {
-        return view.voters().isChanging() || view.voters().now().contains(member.id());
+        return new SimulatedHealth(this).areHealthy(node -> !node.equals(member.id()));
     }
 
     static Optional<Leadership> leadership(SimulatedMember member, String name) {

@@ -198,29 +198,13 @@ final class SimulatedMember {
     void wipe() {
         wasWiped = true;
         isFormatDue = true;
-        machine.disk().faults().clear();
-        // The last process may have died during a disk call.
-        machine.disk().revive();
-        for (var directory : machine.disk().tree()) {
-            for (var name : directory.names()) directory.delete(name);
-            // This simulates a new disk, so a power cut must not bring the old files back.
-            SimulatedCluster.orFail(() -> {
-                directory.fsyncNames();
-                return directory;
-            });
-        }
+        ReplacedDisks.empty(machine.disk());
     }
 
-    /// Rolls the disk back to its state at the time of the copy. A restore never goes to a full disk.
+    /// Rolls the disk back to its state at the time of the copy.
     void restore(DiskSnapshot copy) {
         wasWiped = true;
-        machine.disk().faults().clear();
-        machine.disk().restoreFreeSpace();
-        machine.disk().revive();
-        SimulatedCluster.orFail(() -> {
-            copy.restoreTo(machine.disk());
-            return copy;
-        });
+        ReplacedDisks.restore(machine.disk(), copy);
     }
 
     /// Records the state of a replica whose disk is about to be rolled back.
@@ -353,45 +337,6 @@ final class SimulatedMember {
         return machine.isUp() && leaving.filter(GracefulStop::isInProgress).isPresent();
     }
 
-    /// Starts a process with a configuration that it must reject, and stops it. Returns true if the error named the
-    /// configuration as the cause.
-    boolean rejects(NodeConfig other) {
-        var environment = machine.start();
-        var errors = new ArrayList<String>();
-        machine.lane(config.shards().getFirst()).run(() -> {
-            try {
-                var begun = CachedReads.blocking(() -> new BrokerNode(other, environment));
-                whenEnded.accept(this, new IllegalStateException("started with an old configuration: " + begun.view()));
-            } catch (IOException | NodeDied e) {
-                errors.add(String.valueOf(e.getMessage()));
-            }
-        });
-        machine.kill();
-        return errors.stream().anyMatch(why -> why.contains("configured for"));
-    }
-
-    /// Returns an outdated configuration with one member fewer.
-    NodeConfig withoutOneMember() {
-        var others = config.members().stream()
-                .filter(member -> !member.node().equals(id()))
-                .toList();
-        var gone = others.getLast();
-        return with(
-                config.members().stream().filter(member -> !member.equals(gone)).toList(), config.shards());
-    }
-
-    /// Returns an outdated configuration with one shard fewer or, if there is only one shard, with a different name
-    /// for it.
-    NodeConfig withoutOneShard() {
-        var shards = config.shards();
-        return with(config.members(), shards.size() > 1 ? shards.subList(0, shards.size() - 1) : List.of("broker-old"));
-    }
-
-    private NodeConfig with(List<NodeConfig.Member> members, List<String> shards) {
-        return new NodeConfig(
-                config.cluster(), config.clusterId(), id(), members, shards, config.mode(), config.settings());
-    }
-
     /// Prevents the watchdog from restarting the process until `release` is called.
     void holdDown() {
         downUntilNanos = Long.MAX_VALUE;
@@ -446,7 +391,7 @@ final class SimulatedMember {
                         .isPresent();
     }
 
-    private void ended(Throwable why) {
+    void ended(Throwable why) {
         wasRejectedAsRemoved |= wasRemoved(why);
         whenEnded.accept(this, why);
     }
