@@ -107,7 +107,10 @@ final class AimedFaults extends FaultSource {
     private void strike(Fault fault, SimulatedMember victim) {
         if (isOver()) return;
         switch (fault) {
-            case DISK_FULL -> disks.fillBriefly(victim);
+            case DISK_FULL -> {
+                if (chance.nextInt(3) == 0) disks.fillRepeatedly(victim);
+                else disks.fillBriefly(victim);
+            }
             case POWER_CUT -> machines.cutPower(victim);
             case ISOLATE -> new NetworkFailures(this).isolate(victim);
             case WIPE -> disks.wipeIfOthersAreHealthy(victim);

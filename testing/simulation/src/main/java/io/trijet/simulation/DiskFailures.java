@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
+import io.trijet.world.SimulatedDisk;
 
 import java.util.stream.IntStream;
 
@@ -36,6 +37,23 @@ final class DiskFailures extends FaultSource {
     /// Fills the disk to the last byte, for so short a time that the node's work soon goes on.
     void fillBriefly(SimulatedMember member) {
         fill(member, 0, 600);
+    }
+
+    /// Fills and frees the disk every few milliseconds, as a program does that keeps retrying a large write. So space
+    /// that one step of the node's work has seen is gone at the next.
+    void fillRepeatedly(SimulatedMember member) {
+        long endNanos = world.nanos() + upTo(2_000);
+        met(Situation.DISK_FULL);
+        injector.diskWasBroken();
+        member.expectedExits().diskFills();
+        toggleSpace(member.machine().disk(), false, endNanos);
+    }
+
+    private void toggleSpace(SimulatedDisk disk, boolean isFull, long endNanos) {
+        boolean continues = world.nanos() < endNanos && !isOver();
+        if (isFull && continues) disk.limitFreeSpace(0);
+        else disk.restoreFreeSpace();
+        if (continues) world.after(chance.nextLong(4 * RunPlan.MILLI), () -> toggleSpace(disk, !isFull, endNanos));
     }
 
     private void fill(SimulatedMember member, long freeBytes, long maxMillis) {

@@ -110,8 +110,15 @@ final class GracefulStop {
         var open = new AtomicInteger(shards.size());
         for (var shard : shards)
             member.lane(shard).post(() -> {
-                if (open.decrementAndGet() == 0) lane.post(() -> end(isDrained));
+                if (open.decrementAndGet() == 0) lane.post(() -> closed(isDrained));
             });
+    }
+
+    /// Checks that the shards have released their files.
+    private void closed(boolean isDrained) {
+        var open = machine.disk().openPaths();
+        if (!open.isEmpty()) throw new AssertionError("the closed shards have left these files open: " + open);
+        end(isDrained);
     }
 
     private void end(boolean isDone) {
