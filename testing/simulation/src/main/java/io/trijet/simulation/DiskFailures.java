@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
-import io.trijet.world.SimulatedDisk;
 
+import io.trijet.world.SimulatedDisk;
 import java.util.stream.IntStream;
 
 /// Disks that fail, fill up, stall, or come back empty or rolled back.

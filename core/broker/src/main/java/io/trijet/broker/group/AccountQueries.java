@@ -94,7 +94,7 @@ public final class AccountQueries implements Feature {
     }
 
     private void whenIndexed(Exchange exchange, Runnable then) {
-        parts.leadership.whenCertain(() -> exchange.guard(then), ConsumerOffsets.whenDeposed(exchange));
+        exchange.await(parts.leadership::whenCertain, then, ConsumerOffsets.whenDeposed(exchange));
     }
 
     /// Returns the topics that the group subscribes to, or none for a broadcasting group. Broadcasting consumers
@@ -182,7 +182,7 @@ public final class AccountQueries implements Feature {
                 if (request.group().isPresent() && !addResets(subject, reservation)) return;
             }
             if (!left.isEmpty()) {
-                context.lane().yieldThen(() -> exchange.guard(() -> step(reservation)));
+                exchange.yieldThen(() -> step(reservation));
                 return;
             }
             boolean countsDrops = parts.level.current() >= FeatureLevel.ACCOUNTS;

@@ -63,8 +63,7 @@ public final class ClientRelay implements Feature {
     public void install(RequestHandlers handlers) {
         handlers.onResponse(pushes::handleResponse);
         handlers.on(
-                PushToClient.class,
-                (call, exchange) -> send(call, Via.LOCAL, answer -> exchange.guard(() -> exchange.answer(answer))));
+                PushToClient.class, (call, exchange) -> send(call, Via.LOCAL, exchange.resumingWith(exchange::answer)));
     }
 
     /// Returns the group's registered consumers that may receive pushes about the group.

@@ -117,7 +117,7 @@ public final class ConsumerOffsets {
     /// leadership, then calls `read`, and calls `report` once the offsets' log records are committed. If the commit
     /// times out or lacks replicas, reports the result anyway, unless the request needs durable offsets.
     public <T> void readCommitted(Exchange exchange, Supplier<T> read, Consumer<T> report) {
-        replication.confirmLead(() -> exchange.guard(() -> whenSafe(exchange, read, report)), whenDeposed(exchange));
+        exchange.await(replication::confirmLead, () -> whenSafe(exchange, read, report), whenDeposed(exchange));
     }
 
     static Runnable whenDeposed(Exchange exchange) {

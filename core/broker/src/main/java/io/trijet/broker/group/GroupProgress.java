@@ -164,7 +164,7 @@ public final class GroupProgress implements Feature {
     /// Encodes the response in steps and sends it. Encoding 50,000 queues at once can exceed an election timeout.
     private void respondInSteps(Exchange exchange, StepwiseEncoder body) {
         if (body.writeValues(context.tuned(VALUES_PER_STEP))) exchange.answer(Response.ok(body.finish()));
-        else context.lane().yieldThen(() -> exchange.guard(() -> respondInSteps(exchange, body)));
+        else exchange.yieldThen(() -> respondInSteps(exchange, body));
     }
 
     private RequestSteps stepsOf(Exchange exchange) {

@@ -149,20 +149,17 @@ public final class OffsetHandler implements Feature {
     private void start(String group, QueueKey queue, Exchange exchange) {
         var options = parts.starts.registeredOptions(group, queue.topic());
         boolean isOptional = options.policy() != StartRequest.Policy.UNKNOWN_TIME && !parts.starts.hasHistory(queue);
-        parts.starts.find(
-                options,
-                isOptional,
-                start -> exchange.guard(() -> {
-                    if (start.isEmpty() && !isOptional) {
-                        rejectUnknownStart(group, queue, exchange);
-                        return;
-                    }
-                    start.ifPresent(known -> parts.starts.adopt(group, queue.topic(), known));
-                    offsets.readCommitted(exchange, () -> offsets.committed(group, queue), committed -> {
-                        if (committed.isPresent()) exchange.answer(OffsetRequests.response(committed.getAsLong()));
-                        else answerStart(options, queue, start, exchange);
-                    });
-                }));
+        parts.starts.find(options, isOptional, exchange.resumingWith(start -> {
+            if (start.isEmpty() && !isOptional) {
+                rejectUnknownStart(group, queue, exchange);
+                return;
+            }
+            start.ifPresent(known -> parts.starts.adopt(group, queue.topic(), known));
+            offsets.readCommitted(exchange, () -> offsets.committed(group, queue), committed -> {
+                if (committed.isPresent()) exchange.answer(OffsetRequests.response(committed.getAsLong()));
+                else answerStart(options, queue, start, exchange);
+            });
+        }));
     }
 
     private void answerStart(
@@ -199,7 +196,7 @@ public final class OffsetHandler implements Feature {
                 group,
                 queue.topic(),
                 queue.queueId(),
-                firstAdded -> exchange.guard(() -> answerInferred(group, queue, firstAdded, exchange)));
+                exchange.resumingWith(firstAdded -> answerInferred(group, queue, firstAdded, exchange)));
     }
 
     private void answerInferred(String group, QueueKey queue, OptionalInt firstAdded, Exchange exchange) {

@@ -98,6 +98,6 @@ public final class OffsetLookups implements Feature {
     /// Runs `answer` once the consume queues contain every message that was acknowledged before the request
     /// arrived.
     private void whenCertain(Exchange exchange, Runnable answer) {
-        leadership.whenCertain(() -> exchange.guard(answer), ConsumerOffsets.whenDeposed(exchange));
+        exchange.await(leadership::whenCertain, answer, ConsumerOffsets.whenDeposed(exchange));
     }
 }

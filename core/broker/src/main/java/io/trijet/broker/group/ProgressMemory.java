@@ -5,8 +5,8 @@ import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryHolder;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.shard.ShardContext;
+import io.trijet.shard.request.Charge;
 import io.trijet.shard.request.Exchange;
-import io.trijet.shard.request.RequestMemory;
 
 /// Counts the queries for consumer progress in the share `REQUESTS`. One can take tens of megabytes, which it keeps
 /// while it yields the lane or waits for offsets to be committed. Owned by the shard's lane.
@@ -22,30 +22,26 @@ final class ProgressMemory {
     }
 
     Reservation open(Exchange exchange) {
-        var reservation = new Reservation(exchange);
-        exchange.whenEnded(() -> account.release(reservation.heldBytes));
-        return reservation;
+        return new Reservation(exchange);
     }
 
     /// The memory reserved for one query, which is released when the request completes.
     final class Reservation {
         private final Exchange exchange;
-        private long heldBytes;
+        private final Charge charge;
 
         private Reservation(Exchange exchange) {
             this.exchange = exchange;
-            heldBytes = RequestMemory.headBytes(exchange.request());
-            account.reserve(heldBytes);
+            charge = exchange.retainIn(account);
         }
 
         /// Reserves more memory. If there is no room, rejects the query as busy and returns false.
         boolean growOrReject(long bytes) {
-            if (!account.admits(bytes, (heldBytes + bytes) / SPARE_DIVISOR)) {
+            if (!account.admits(bytes, (charge.bytes() + bytes) / SPARE_DIVISOR)) {
                 exchange.reject(ResponseCode.SYSTEM_BUSY, account.reject());
                 return false;
             }
-            heldBytes += bytes;
-            account.reserve(bytes);
+            charge.set(charge.bytes() + bytes);
             return true;
         }
     }

@@ -121,15 +121,14 @@ public final class QueueLocks implements Feature {
 
     private void lock(ConsumerRequest.LockQueues request, Exchange exchange) {
         var requested = request.queues();
-        rejection(requested).ifPresent(exchange::answer);
-        if (exchange.isAnswered()) return;
+        if (exchange.rejectIfPresent(rejection(requested))) return;
         if (!leadership.isHere()) {
             // Only the leader knows when a lock was last renewed.
             exchange.answer(leadership.notLeader());
             return;
         }
-        parts.replication.confirmLead(
-                () -> exchange.guard(() -> lockHere(requested, exchange)), () -> passOn(requested, exchange));
+        exchange.await(
+                parts.replication::confirmLead, () -> lockHere(requested, exchange), () -> passOn(requested, exchange));
     }
 
     /// Passes a request to the next leader, because its client may not ask again for 20 s.
@@ -235,12 +234,7 @@ public final class QueueLocks implements Feature {
             if (!lock.owner().equals(before.lockOwner(group, key.queue()))) ages.take(key);
             uncommitted.put(key, proposal);
         }
-        if (exchange.isAnswered()) return;
-        var timeout = context.after(COMMIT_TIMEOUT_NANOS, () -> {
-            if (!exchange.isAnswered()) exchange.answer(locked(held));
-        });
-        // The timer would keep the request, which the budget counts only until its response.
-        exchange.whenEnded(timeout::cancel);
+        exchange.expireAfter(COMMIT_TIMEOUT_NANOS, () -> exchange.answer(locked(held)));
     }
 
     private void onLockOutcome(
@@ -269,8 +263,7 @@ public final class QueueLocks implements Feature {
     /// change has lost.
     private void unlock(ConsumerRequest.UnlockQueues request, Exchange exchange) {
         var requested = request.queues();
-        rejection(requested).ifPresent(exchange::answer);
-        if (exchange.isAnswered()) return;
+        if (exchange.rejectIfPresent(rejection(requested))) return;
         boolean isUnregistered =
                 "true".equals(exchange.request().fields().get(ConsumerRequest.UnlockQueues.UNREGISTERED));
         var owned = isUnregistered ? leftBehind(requested) : owned(requested);

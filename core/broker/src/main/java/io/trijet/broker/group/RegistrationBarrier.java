@@ -3,14 +3,14 @@ package io.trijet.broker.group;
 
 import io.trijet.cluster.config.Limit;
 import io.trijet.dispatch.client.SharedMemberships;
+import io.trijet.environment.Job;
+import io.trijet.environment.Job.Next;
+import io.trijet.environment.ReadPriority;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.request.ArrivedRequest;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestRoom;
+import io.trijet.shard.request.WaitQueue;
 import java.time.Duration;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Set;
 
 /// Delays responses until the clients registered on other nodes are known, because consumers missing from a member list
 /// give up their queues. Applies only in modes with automatic failover, where a node receives queries as soon as it has
@@ -21,19 +21,20 @@ import java.util.Set;
 public final class RegistrationBarrier {
     private static final long POLL_NANOS = Duration.ofMillis(50).toNanos();
 
-    private record Delayed(Exchange exchange, ArrivedRequest charged, Runnable answer) {}
+    private record Delayed(Exchange exchange, Runnable answer) {}
 
     private final ShardContext context;
     private final SharedMemberships memberships;
-    private final RequestRoom room;
     private final long timeoutNanos;
-    private final Set<Delayed> delayed = new LinkedHashSet<>();
+    private final WaitQueue<RegistrationBarrier, Delayed> delayed;
+    private final Job polling;
     private boolean isDraining;
 
     public RegistrationBarrier(ShardContext context, SharedMemberships memberships, RequestRoom room) {
         this.context = context;
         this.memberships = memberships;
-        this.room = room;
+        delayed = new WaitQueue<>(context, room, request -> request.answer.run());
+        polling = Job.in(context.lane(), "awaiting registrations", ReadPriority.BACKGROUND, this::poll);
         timeoutNanos = context.config().limits().get(Limit.SEND_PARKING);
     }
 
@@ -44,35 +45,30 @@ public final class RegistrationBarrier {
 
     /// Runs `answer` now, or once the other nodes have reported. Runs it now if no more requests can be parked.
     public void whenKnown(Exchange exchange, Runnable answer) {
-        if (isDraining || !areMissing() || !tryAcquire(exchange.request())) {
-            answer.run();
-            return;
-        }
-        var request = new Delayed(exchange, exchange.request(), answer);
-        delayed.add(request);
-        poll(request, context.clock().nanos() + timeoutNanos);
+        if (isDraining || !areMissing() || !delay(exchange, answer)) answer.run();
+        else if (!polling.isActive()) polling.wake();
     }
 
-    /// Runs all delayed answers now, and delays no further ones. An answer that reads the log must not run after the
-    /// shard has closed.
+    private boolean delay(Exchange exchange, Runnable answer) {
+        long deadlineNanos = context.clock().nanos() + timeoutNanos;
+        return delayed.add(this, exchange, deadlineNanos, new Delayed(exchange, answer))
+                .isEmpty();
+    }
+
+    /// Runs all delayed answers now, and delays no further ones, because a client may not notice that its connection
+    /// closes.
     public void drain() {
         isDraining = true;
-        List.copyOf(delayed).forEach(this::release);
+        releaseAll();
     }
 
-    private boolean tryAcquire(ArrivedRequest request) {
-        return room.tryAcquire(request, request.body().byteSize()).isEmpty();
+    private Next poll() {
+        if (!areMissing()) releaseAll();
+        return delayed.count() == 0 ? Next.DONE : new Next.At(context.clock().nanos() + POLL_NANOS);
     }
 
-    private void poll(Delayed request, long deadlineNanos) {
-        if (!isDraining && areMissing() && context.clock().nanos() - deadlineNanos < 0)
-            context.after(POLL_NANOS, () -> poll(request, deadlineNanos));
-        else release(request);
-    }
-
-    private void release(Delayed request) {
-        if (!delayed.remove(request)) return;
-        room.release(request.charged, request.charged.body().byteSize());
-        if (!request.exchange.isAnswered()) request.exchange.guard(request.answer);
+    private void releaseAll() {
+        for (var request : delayed.takeAll())
+            request.exchange.resuming(request.answer).run();
     }
 }

@@ -67,7 +67,7 @@ public final class RelayedRequests implements Feature {
 
     private void send(PushToClient call, Exchange exchange, Consumer<Response> then) {
         var via = exchange.request().isForwarded() ? ClientRelay.Via.LOCAL : ClientRelay.Via.NEAREST;
-        relay.send(call, via, answer -> exchange.guard(() -> then.accept(answer)));
+        relay.send(call, via, exchange.resumingWith(then));
     }
 
     private void runningInfo(AdminRequest.ConsumerRunningInfo request, Exchange exchange) {
@@ -86,16 +86,12 @@ public final class RelayedRequests implements Feature {
                     ResponseCode.SYSTEM_ERROR,
                     "message not found: " + request.messageId().orElse(""));
         else
-            router.find(
-                    request,
-                    arrived,
-                    context.lane(),
-                    found -> exchange.guard(() -> {
-                        switch (found) {
-                            case Found.Rejected(var answer) -> exchange.answer(answer);
-                            case Found.Message(var bytes) -> consume(request, bytes, exchange);
-                        }
-                    }));
+            router.find(request, arrived, context.lane(), exchange.resumingWith(found -> {
+                switch (found) {
+                    case Found.Rejected(var answer) -> exchange.answer(answer);
+                    case Found.Message(var bytes) -> consume(request, bytes, exchange);
+                }
+            }));
     }
 
     private void consume(AdminRequest.ConsumeDirectly request, MemorySegment message, Exchange exchange) {
@@ -206,8 +202,7 @@ public final class RelayedRequests implements Feature {
             exchange.reject(ResponseCode.SYSTEM_BUSY, replyHeaders.reject());
             return false;
         }
-        replyHeaders.reserve(bytes);
-        exchange.whenEnded(() -> replyHeaders.release(bytes));
+        exchange.retainIn(replyHeaders).set(bytes);
         return true;
     }
 

@@ -30,7 +30,8 @@ public final class ReadIndexHandler implements Feature {
     public void install(RequestHandlers handlers) {
         handlers.on(
                 AdminRequest.ReadIndex.class,
-                (_, exchange) -> replication.confirmLead(
+                (_, exchange) -> exchange.await(
+                        replication::confirmLead,
                         () -> exchange.answer(Response.ok(fields())),
                         () -> exchange.abandon("this node is no longer the leader")));
     }

@@ -76,7 +76,7 @@ final class Features {
                         state.catalog(),
                         state.topics(),
                         requests.router(),
-                        requests.parked()),
+                        requests.parkingRoom()),
                 services.node().cluster().catalog(),
                 deletions);
     }

@@ -86,7 +86,7 @@ public final class StartCoordinator implements Feature {
                                 fields,
                                 self,
                                 context.lane(),
-                                response -> exchange.guard(() -> answered(shard, ShardStart.read(response))));
+                                exchange.resumingWith(response -> answered(shard, ShardStart.read(response))));
         }
 
         private boolean hasQueues(int shard) {
@@ -96,7 +96,6 @@ public final class StartCoordinator implements Feature {
         }
 
         private void answered(int shard, Optional<ShardStart> start) {
-            if (exchange.isAnswered()) return;
             if (start.isEmpty()) {
                 exchange.reject(
                         ResponseCode.SYSTEM_BUSY, context.config().shards().get(shard) + " is not responding");

@@ -34,10 +34,10 @@ public final class StartFinder implements Feature {
     public void install(RequestHandlers handlers) {
         handlers.on(
                 FindStart.class,
-                (request, exchange) -> parts.leadership()
-                        .whenCertain(
-                                () -> exchange.guard(() -> find(request.options(), exchange)),
-                                () -> exchange.abandon("this node is no longer the leader")));
+                (request, exchange) -> exchange.await(
+                        parts.leadership()::whenCertain,
+                        () -> find(request.options(), exchange),
+                        () -> exchange.abandon("this node is no longer the leader")));
     }
 
     private void find(StartOptions options, Exchange exchange) {

@@ -38,7 +38,7 @@ public record AbsenceCheck(ShardContext context, SharedCatalog catalog, FeatureL
                 Fields.NONE,
                 context.config().own().broker(),
                 context.lane(),
-                answer -> exchange.guard(() -> answer.flatMap(AbsenceCheck::position)
+                exchange.resumingWith(answer -> answer.flatMap(AbsenceCheck::position)
                         .ifPresentOrElse(end -> await(end, isAbsent, exchange, then), () -> reject(exchange))));
     }
 
@@ -59,9 +59,9 @@ public record AbsenceCheck(ShardContext context, SharedCatalog catalog, FeatureL
     }
 
     private void poll(BooleanSupplier isConfirmed, long deadline, Exchange exchange, Runnable then) {
-        if (isConfirmed.getAsBoolean()) exchange.guard(then);
+        if (isConfirmed.getAsBoolean()) then.run();
         else if (context.clock().nanos() >= deadline) reject(exchange);
-        else context.after(POLL_NANOS, () -> poll(isConfirmed, deadline, exchange, then));
+        else context.after(POLL_NANOS, exchange.resuming(() -> poll(isConfirmed, deadline, exchange, then)));
     }
 
     private void reject(Exchange exchange) {

@@ -17,17 +17,19 @@ import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.request.Exchange;
-import io.trijet.shard.request.PendingRequestLimit;
+import io.trijet.shard.request.RequestRoom;
+import io.trijet.shard.request.WaitQueue;
 import io.trijet.shard.state.Catalog;
 import io.trijet.shard.state.SharedCatalog;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.shard.topic.BrokerTopics;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// Creates missing topics for this shard's messages. Topics are in the first shard's log, so that shard's leader
@@ -38,14 +40,10 @@ import java.util.function.Supplier;
 public final class TopicCreator {
 
     /// A request that waits for its topic to be created.
-    private record Waiter(Exchange exchange, long bytes, Runnable then) {}
+    private record Waiter(String topic, Exchange exchange, Runnable then) {}
 
     /// A topic creation in progress.
     private static final class PendingCreation {
-        /// The waiting requests, by serial number. Timeout tasks hold only the number, so that they do not keep
-        /// a finished request in memory.
-        final Map<Long, Waiter> waiters = new LinkedHashMap<>();
-
         boolean isCreated;
     }
 
@@ -57,19 +55,20 @@ public final class TopicCreator {
             Supplier<? extends Catalog> catalog,
             BrokerTopics topics,
             RequestRouter router,
-            PendingRequestLimit parked) {}
+            RequestRoom parked) {}
 
     private final ShardContext context;
     private final Parts parts;
     private final PendingDeletions deletions;
     private final Map<String, PendingCreation> creations = new HashMap<>();
-    private long waiterCount;
+    private final WaitQueue<String, Waiter> waiters;
 
     /// Creates an instance. Shards other than the first learn from `shared` that a topic has been created.
     public TopicCreator(ShardContext context, Parts parts, SharedCatalog shared, PendingDeletions deletions) {
         this.context = context;
         this.parts = parts;
         this.deletions = deletions;
+        waiters = new WaitQueue<>(context, parts.parked, new Departing());
         if (!context.isFirst()) shared.listen(() -> context.lane().post(this::resumeWaiters));
     }
 
@@ -99,25 +98,17 @@ public final class TopicCreator {
         return Optional.empty();
     }
 
-    /// Requests the topic's creation and runs `then` once it can be used; on failure, ends the exchange. `bytes` is
-    /// the memory that the request holds while it waits.
-    public void create(TopicConfig topic, long bytes, Exchange exchange, Runnable then) {
-        if (!parts.parked.tryAcquire(bytes)) {
-            exchange.abandon(parts.parked.rejection());
-            return;
-        }
-        var waiter = new Waiter(exchange, bytes, then);
-        long number = waiterCount++;
-        var known = creations.get(topic.name());
-        if (known != null) {
-            known.waiters.put(number, waiter);
-        } else {
-            var creation = new PendingCreation();
-            creation.waiters.put(number, waiter);
-            creations.put(topic.name(), creation);
-            requestCreation(topic, creation, exchange);
-        }
-        context.after(context.config().limits().get(Limit.REQUEST_BUDGET), () -> giveUp(topic.name(), number));
+    /// Requests the topic's creation and runs `then` once it can be used; on failure, ends the exchange.
+    public void create(TopicConfig topic, Exchange exchange, Runnable then) {
+        long deadlineNanos = context.clock().nanos() + context.config().limits().get(Limit.REQUEST_BUDGET);
+        var rejection = waiters.add(topic.name(), exchange, deadlineNanos, new Waiter(topic.name(), exchange, then));
+        // An asynchronous producer retries after a closed connection, but not after an error.
+        if (rejection.isPresent())
+            exchange.abandon(Objects.requireNonNull(rejection.get().remark()));
+        if (rejection.isPresent() || creations.containsKey(topic.name())) return;
+        var creation = new PendingCreation();
+        creations.put(topic.name(), creation);
+        requestCreation(topic, creation, exchange);
     }
 
     private void requestCreation(TopicConfig topic, PendingCreation creation, Exchange exchange) {
@@ -148,12 +139,18 @@ public final class TopicCreator {
             resumeWaiters();
             return;
         }
-        creations.remove(topic, creation);
-        for (var waiter : creation.waiters.values()) {
-            parts.parked.release(waiter.bytes);
+        if (creations.get(topic) != creation) return;
+        end(topic, waiter -> {
             if (answer.isEmpty()) abandon(topic, waiter.exchange);
             else reject(topic, answer.get(), waiter.exchange);
-        }
+        });
+    }
+
+    private void end(String topic, Consumer<Waiter> next) {
+        creations.remove(topic);
+        long mark = waiters.mark();
+        for (var each = waiters.takeFirst(topic, mark); each.isPresent(); each = waiters.takeFirst(topic, mark))
+            next.accept(each.get());
     }
 
     private static void reject(String topic, Frame answer, Exchange exchange) {
@@ -176,22 +173,24 @@ public final class TopicCreator {
         for (var name : List.copyOf(creations.keySet())) {
             var creation = creations.get(name);
             if (creation == null || !creation.isCreated || parts.topics.find(name) == null) continue;
-            creations.remove(name);
-            for (var waiter : creation.waiters.values()) {
-                parts.parked.release(waiter.bytes);
+            end(name, waiter -> {
                 if (parts.leadership.isHere()) waiter.exchange.guard(waiter.then);
                 else waiter.exchange.abandon("leadership was lost while topic " + name + " was being created");
-            }
+            });
         }
     }
 
-    private void giveUp(String topic, long number) {
-        var creation = creations.get(topic);
-        if (creation == null) return;
-        var waiter = creation.waiters.remove(number);
-        if (waiter == null) return;
-        if (creation.waiters.isEmpty()) creations.remove(topic);
-        parts.parked.release(waiter.bytes);
-        abandon(topic, waiter.exchange);
+    /// Forgets a creation once nobody waits for it, so that the next request asks again.
+    private final class Departing implements WaitQueue.Listener<Waiter> {
+        @Override
+        public void expired(Waiter waiter) {
+            ended(waiter);
+            abandon(waiter.topic, waiter.exchange);
+        }
+
+        @Override
+        public void ended(Waiter waiter) {
+            if (!waiters.anyAt(waiter.topic)) creations.remove(waiter.topic);
+        }
     }
 }
