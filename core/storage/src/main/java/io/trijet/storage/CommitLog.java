@@ -616,10 +616,13 @@ public final class CommitLog implements Log {
     public void close() {
         context.lane().close();
         try {
-            if (failure == null) closeDurably();
-            restartPoint.close();
-            segments.close();
-            truncation.close();
+            try {
+                if (failure == null) closeDurably();
+            } finally {
+                restartPoint.close();
+                segments.close();
+                truncation.close();
+            }
         } catch (IOException e) {
             if (failure == null) failure = e;
             LOG.error("closing the log failed, the next start recovers it why={}", e.toString());
