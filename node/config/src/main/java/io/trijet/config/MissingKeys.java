@@ -101,7 +101,7 @@ final class MissingKeys {
                     "every client needs a user with permissions; write the first super user to a file of mode 600,"
                             + " as the lines 'accessKey: name' and 'secretKey: secret'",
                     "first-user-file = USER_FILE");
-        RejectedValues.tlsProblem(written).ifPresent(this::toDo);
+        RejectedValues.tlsProblem(written).ifPresent(lack -> toDo(lack.message()));
     }
 
     private void addPullSize() {

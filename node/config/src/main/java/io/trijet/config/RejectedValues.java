@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.config;
 
+import io.trijet.protocol.text.InvalidValue;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,7 +27,7 @@ final class RejectedValues {
             reasons.clear();
             open.forEach((key, value) -> {
                 accepted.put(key, value);
-                problem(accepted).ifPresent(why -> reasons.put(key, why));
+                problem(accepted).ifPresent(why -> reasons.put(key, why.message()));
                 if (reasons.containsKey(key)) accepted.remove(key);
             });
         } while (open.keySet().retainAll(reasons.keySet()));
@@ -35,21 +36,21 @@ final class RejectedValues {
 
     /// Returns what the TLS settings lack. They are not among the rejected values, because a node must not start
     /// without the encryption that its file demands.
-    static Optional<String> tlsProblem(Map<String, String> values) {
+    static Optional<InvalidValue> tlsProblem(Map<String, String> values) {
         try {
             var _ = TlsKeys.settings(Configuration.of("", portable(values), Map.of(), Map.of()));
             return Optional.empty();
         } catch (ConfigException | IllegalArgumentException e) {
-            return Optional.of(String.valueOf(e.getMessage()));
+            return Optional.of(new InvalidValue(String.valueOf(e.getMessage())));
         }
     }
 
-    private static Optional<String> problem(Map<String, String> values) {
+    private static Optional<InvalidValue> problem(Map<String, String> values) {
         try {
             var _ = ConfiguredSettings.of(Configuration.of("", values, Map.of(), Map.of()), Optional.empty());
             return Optional.empty();
         } catch (ConfigException | IllegalArgumentException e) {
-            return Optional.of(String.valueOf(e.getMessage()));
+            return Optional.of(new InvalidValue(String.valueOf(e.getMessage())));
         }
     }
 

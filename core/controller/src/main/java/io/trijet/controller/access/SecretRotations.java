@@ -15,7 +15,6 @@ import io.trijet.protocol.access.UserRules;
 import io.trijet.protocol.body.SecretUses;
 import io.trijet.protocol.text.InvalidValue;
 import io.trijet.replication.FeatureLevel;
-import io.trijet.replication.LevelTooLow;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.feature.Feature;
@@ -85,15 +84,11 @@ public final class SecretRotations implements Feature {
     }
 
     private void rotate(UserRequest.RotateSecret request, Exchange exchange) {
-        var tooEarly = parts.level
+        var rejection = parts.level
                 .rejection(FeatureLevel.TWO_SECRETS, "two secrets for a user")
-                .map(LevelTooLow::message);
-        if (exchange.rejectIfPresent(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly)) return;
-        var invalid = fault(request);
-        if (invalid.isPresent()) {
-            exchange.answer(Response.invalid(invalid.get()));
-            return;
-        }
+                .map(tooLow -> Response.reject(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooLow.message()))
+                .or(() -> fault(request).map(Response::invalid));
+        if (exchange.rejectIfPresent(rejection)) return;
         var before = table().user(request.user().name());
         if (before == null) {
             exchange.reject(ResponseCode.NO_PERMISSION, "The user is not exist");

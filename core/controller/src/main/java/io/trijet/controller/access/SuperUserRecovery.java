@@ -5,8 +5,8 @@ import io.trijet.cluster.config.UserSecrets;
 import io.trijet.dispatch.access.AccessControl;
 import io.trijet.dispatch.route.RequestRouter;
 import io.trijet.environment.CachedReads;
-import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Disk;
+import io.trijet.environment.Job;
 import io.trijet.environment.ReadPriority;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
@@ -72,12 +72,12 @@ public final class SuperUserRecovery implements Feature {
         }
         if (!parts.catalog.isKnown() || parts.leadership.leader().isEmpty()) return;
         try {
-            claimFile();
+            var file = Job.readOrPrefetch(context.lane(), ReadPriority.CLIENT, () -> data.read(SuperUserFile.NAME));
+            // The next second reads the file again.
+            if (file.isEmpty()) return;
+            claim(HeapBytes.text(file.get()));
             if (pending != null) submit(pending);
             isUnreadable = false;
-        } catch (ColdReadException cold) {
-            // The next second reads the file again.
-            cold.load(context.lane(), ReadPriority.CLIENT, () -> {});
         } catch (IOException e) {
             if (!isUnreadable)
                 LOG.warn("cannot use file {} in the data directory reason=\"{}\"", SuperUserFile.NAME, e.toString());
@@ -85,8 +85,7 @@ public final class SuperUserRecovery implements Feature {
         }
     }
 
-    private void claimFile() throws IOException, ColdReadException {
-        var text = HeapBytes.text(CachedReads.attempt(() -> data.read(SuperUserFile.NAME)));
+    private void claim(String text) throws IOException {
         var content = SuperUserFile.parse(text);
         if (pending != null && content instanceof SuperUserFile.Taken) return;
         pending = null;

@@ -12,7 +12,6 @@ import io.trijet.protocol.edit.Edit;
 import io.trijet.protocol.edit.EditRejection;
 import io.trijet.protocol.edit.ExpectedState;
 import io.trijet.replication.FeatureLevel;
-import io.trijet.replication.LevelTooLow;
 import io.trijet.shard.state.AccessTable;
 import io.trijet.shard.state.RolesOfUser;
 import io.trijet.shard.state.StateChange;
@@ -89,10 +88,7 @@ record AccessEdits(EditContext context, PlanDraft draft) {
     }
 
     private Optional<EditRejection> levelFault() {
-        return context.level()
-                .rejection(FeatureLevel.ROLES, "user roles")
-                .map(LevelTooLow::message)
-                .map(Rejections::unsupported);
+        return context.level().rejection(FeatureLevel.ROLES, "user roles").map(Rejections::unsupported);
     }
 
     private Optional<EditRejection> roleFault(String name) {

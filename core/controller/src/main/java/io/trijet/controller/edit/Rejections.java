@@ -4,6 +4,7 @@ package io.trijet.controller.edit;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.edit.EditRejection;
 import io.trijet.protocol.text.InvalidValue;
+import io.trijet.replication.LevelTooLow;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Function;
@@ -24,8 +25,8 @@ final class Rejections {
         return new EditRejection.Invalid(ResponseCode.SYSTEM_ERROR, remark);
     }
 
-    static EditRejection unsupported(String remark) {
-        return new EditRejection.Unsupported(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, remark);
+    static EditRejection unsupported(LevelTooLow level) {
+        return new EditRejection.Unsupported(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, level.message());
     }
 
     /// Runs `step` on each element in order, and stops at the first rejection.

@@ -12,7 +12,6 @@ import io.trijet.protocol.name.QuotaKind;
 import io.trijet.protocol.name.SettingScope;
 import io.trijet.protocol.name.SettingScope.Kind;
 import io.trijet.replication.FeatureLevel;
-import io.trijet.replication.LevelTooLow;
 import io.trijet.shard.state.SettingsTable;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -140,9 +139,7 @@ public final class SettingRules {
 
     /// Rejects every change while the feature level does not support dynamic settings.
     public static Optional<EditRejection> levelFault(FeatureLevel level) {
-        return level.rejection(FeatureLevel.SETTINGS, "dynamic settings")
-                .map(LevelTooLow::message)
-                .map(Rejections::unsupported);
+        return level.rejection(FeatureLevel.SETTINGS, "dynamic settings").map(Rejections::unsupported);
     }
 
     /// Checks that the feature level supports these keys. A node of an earlier version would ignore all settings if
@@ -158,8 +155,8 @@ public final class SettingRules {
     }
 
     private void require(int needed, String what) {
-        level.rejection(needed, what).map(LevelTooLow::message).ifPresent(reason -> {
-            throw new IllegalArgumentException(reason);
+        level.rejection(needed, what).ifPresent(tooLow -> {
+            throw new IllegalArgumentException(tooLow.message());
         });
     }
 

@@ -7,7 +7,6 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.access.UserRules;
 import io.trijet.protocol.body.UserInfo;
 import io.trijet.protocol.edit.EditRejection;
-import io.trijet.replication.LevelTooLow;
 import io.trijet.shard.state.AccessTable;
 import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.User;
@@ -29,7 +28,6 @@ record UserEdits(EditContext context, PlanDraft draft) {
     Optional<EditRejection> create(UserInfo wanted) {
         var rejection = context.level()
                 .rejection("users and permissions")
-                .map(LevelTooLow::message)
                 .map(Rejections::unsupported)
                 .or(() -> fault(wanted));
         if (rejection.isPresent()) return rejection;

@@ -77,11 +77,8 @@ public final class SettingsAdministration implements Feature {
     }
 
     private void check(CheckSettings request, Exchange exchange) {
-        var tooEarly = SettingRules.levelFault(level);
-        if (tooEarly.isPresent()) {
-            exchange.reject(tooEarly.get().code(), tooEarly.get().remark());
-            return;
-        }
+        var tooEarly = SettingRules.levelFault(level).map(why -> Response.reject(why.code(), why.remark()));
+        if (exchange.rejectIfPresent(tooEarly)) return;
         try {
             var checked = rules.checked(table(), request.wanted());
             exchange.answer(Response.ok(checked.encode()));

@@ -106,7 +106,7 @@ public final class TopicAdministration implements Feature {
                 request.ordered(),
                 change.get());
         if (exchange.request().fields().get(IF_MISSING) == null) put(List.of(topic), scope, exchange);
-        else deletions.afterTopic(topic.name(), () -> exchange.guard(() -> putWhereMissing(topic, exchange)));
+        else deletions.afterTopic(topic.name(), exchange.resuming(() -> putWhereMissing(topic, exchange)));
     }
 
     /// Auto-creates a topic for a send, on the shards that lack it. An existing FIFO topic never gains queues this

@@ -13,6 +13,7 @@ import io.trijet.replication.Leadership;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.append.AppendOutcome;
+import io.trijet.shard.append.Write;
 import io.trijet.shard.feature.Feature;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.state.StateChange.LevelRaised;
@@ -99,7 +100,7 @@ public final class ClusterUpgrade implements Feature {
     }
 
     private static UpgradeOutcome reported(AppendOutcome appended) {
-        if (appended != AppendOutcome.SAFE)
+        if (!Write.CHANGE.succeeded(appended))
             return new UpgradeOutcome.Unfinished("the other nodes did not confirm the change in time");
         logger.info("feature level {}: the upgrade is finished", FeatureLevel.NEWEST);
         return new UpgradeOutcome.Finished(FeatureLevel.NEWEST);

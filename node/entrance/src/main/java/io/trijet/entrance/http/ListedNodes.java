@@ -8,6 +8,7 @@ import io.trijet.config.ServerConfig;
 import io.trijet.controller.member.JoinRequests;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
+import io.trijet.protocol.text.InvalidValue;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -15,6 +16,8 @@ import java.util.function.Consumer;
 /// The cluster's node list as offered for membership changes, to operators over HTTP and to new nodes that request to
 /// join. Reports when this node's configuration forbids such changes.
 public record ListedNodes(ServerConfig config, BrokerNode node) implements JoinRequests.Cluster {
+    static final String DISABLED = "membership changes are disabled on this node: voter-changes is off";
+
     /// Returns the current node list. Until the first membership change, it holds the initial members at their
     /// configured addresses.
     @Override
@@ -30,31 +33,28 @@ public record ListedNodes(ServerConfig config, BrokerNode node) implements JoinR
         return NodeList.formed(members);
     }
 
-    /// Returns the reason why this node rejects membership changes, or empty if it allows them.
-    public Optional<String> rejection() {
-        return config.changes().areAllowed()
-                ? Optional.empty()
-                : Optional.of("membership changes are disabled on this node: voter-changes is off");
+    public boolean allowsChanges() {
+        return config.changes().areAllowed();
     }
 
     /// Validates and submits the new node list on a virtual thread, because resolving host names may block.
     @Override
     public void change(NodeList next, Consumer<Optional<String>> rejection) {
         Thread.ofVirtual().name("node list").start(() -> {
-            var why = rejection().or(() -> fault(next));
+            var why = allowsChanges() ? invalidAddress(next).map(InvalidValue::message) : Optional.of(DISABLED);
             if (why.isPresent()) rejection.accept(why);
             else node.changeNodes(next, rejection);
         });
     }
 
-    private Optional<String> fault(NodeList next) {
+    private Optional<InvalidValue> invalidAddress(NodeList next) {
         var known = nodes().nodes().stream().map(Listed::address).toList();
         try {
             for (var listed : next.nodes())
                 if (!known.contains(listed.address())) config.memberAddresses().check(listed.node(), listed.address());
             return Optional.empty();
         } catch (IllegalArgumentException e) {
-            return Optional.of(String.valueOf(e.getMessage()));
+            return Optional.of(new InvalidValue(String.valueOf(e.getMessage())));
         }
     }
 }

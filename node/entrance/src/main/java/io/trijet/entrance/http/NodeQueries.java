@@ -144,8 +144,8 @@ public final class NodeQueries implements MessageLocator {
     private Verdict verdict(Optional<String> hangReason, Function<HealthChecks, Verdict> check) {
         var known = node.get();
         return hangReason
-                .or(() -> Readiness.rejection(known.map(BrokerNode::view), portTrouble.get()))
                 .map(Verdict::down)
+                .or(() -> Readiness.rejection(known.map(BrokerNode::view), portTrouble.get()))
                 .orElseGet(() -> check.apply(known.orElseThrow().health()));
     }
 

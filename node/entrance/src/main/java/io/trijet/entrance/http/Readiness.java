@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.http;
 
+import io.trijet.broker.admission.HealthChecks.Verdict;
 import io.trijet.replication.MemberHealth;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.ReplicationView;
@@ -41,13 +42,14 @@ final class Readiness {
         return reasons;
     }
 
-    /// Returns the first reason why the node rejects clients on all shards, or empty if it accepts clients.
-    static Optional<String> rejection(Optional<NodeView> view, Optional<String> trouble) {
+    /// Returns the verdict, with its first reason, if the node rejects clients on all shards.
+    static Optional<Verdict> rejection(Optional<NodeView> view, Optional<String> trouble) {
         boolean isOpen = view.filter(known -> known.serving()
                         && !known.drained()
                         && known.shutBecause().isEmpty())
                 .isPresent();
-        return isOpen ? trouble : reasons(view, Set.of(), trouble).stream().findFirst();
+        var why = isOpen ? trouble : reasons(view, Set.of(), trouble).stream().findFirst();
+        return why.map(Verdict::down);
     }
 
     private static Optional<String> reason(ReplicationView shard, Set<String> leaderless) {

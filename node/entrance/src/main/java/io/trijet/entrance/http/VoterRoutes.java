@@ -88,13 +88,12 @@ record VoterRoutes(NodeQueries queries, HttpAccess access, Supplier<ServerConfig
         if (voters.isEmpty())
             throw Problem.wrongParameter(
                     "field 'nodes' is missing", "send for example {\"nodes\":[\"n0\",\"n1\",\"n2\"]}");
-        nodes().rejection().ifPresent(why -> {
+        if (!nodes().allowsChanges())
             throw new Problem(
                     409,
                     "Nodes not changed",
-                    why,
+                    ListedNodes.DISABLED,
                     "set voter-changes = true in this node's configuration and restart it, or use another node");
-        });
         var coming = joiningNodes(JsonFields.text(body, "coming", ""), before);
         requireKnown(voters, before, coming.keySet());
         var racks = racks(body);
