@@ -29,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 /// Both are counted, and logged at most once per second.
 final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.Client {
     private static final int LENGTH_BYTES = 4;
-    private static final long COMPLETE = Long.MIN_VALUE;
 
     private final RemotingLimits limits;
     private final FrameHandler handler;
@@ -40,6 +39,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
     private final Meter meter;
     private final RejectionLog rejections;
     private final FrameRejections frameRejections;
+    private final ClientTimeouts timeouts;
     /// The handler's context; null until the channel is active.
     private @Nullable ChannelHandlerContext context;
     private boolean receivedAny;
@@ -49,7 +49,6 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
     /// Bytes of a rejected frame that have not arrived yet.
     private long rejectedBytes;
     private long unfinishedBytes;
-    private long unfinishedSinceNanos = COMPLETE;
     private boolean paused;
     /// Whether reading is paused because too many responses are queued across all clients, including some for this
     /// one.
@@ -62,9 +61,6 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
     /// flight.
     private boolean isInWindow;
     private long notedQueuedBytes;
-    private long lastUsedNanos;
-    private long lastDrainedNanos;
-    private long sentBytes;
 
     ClientChannel(
             RemotingLimits limits,
@@ -82,8 +78,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
         this.meter = counts.meter();
         this.rejections = counts.refusals();
         this.frameRejections = new FrameRejections(meter, rejections);
-        this.lastUsedNanos = clients.now();
-        this.lastDrainedNanos = lastUsedNanos;
+        this.timeouts = new ClientTimeouts(limits, clients.now());
     }
 
     /// The metrics and logs for this connection's events.
@@ -100,7 +95,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
 
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) throws Exception {
-        lastUsedNanos = clients.now();
+        timeouts.onRead(clients.now());
         int received = message instanceof ByteBuf bytes ? bytes.readableBytes() : 0;
         meter.add(ServerMetric.CLIENT_BYTES_RECEIVED, received);
         super.channelRead(ctx, message);
@@ -188,7 +183,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
     public void resume() {
         isQueued = false;
         if (closing || connection.isLeaving()) return;
-        if (unfinishedSinceNanos != COMPLETE) unfinishedSinceNanos = clients.now();
+        timeouts.onResumed(clients.now());
         readAgain();
         connection.reading(connection.isLeaving() || (!isCrowded && !isQueued));
     }
@@ -279,8 +274,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
         long grown = bytes - unfinishedBytes;
         unfinishedBytes = bytes;
         clients.unfinished(grown);
-        if (bytes == 0) unfinishedSinceNanos = COMPLETE;
-        else if (unfinishedSinceNanos == COMPLETE || grown < 0) unfinishedSinceNanos = lastUsedNanos;
+        timeouts.onUnfinished(bytes, grown < 0);
         if (grown > 0) clients.rejectHeaviest(limits.unfinishedBytes());
     }
 
@@ -309,26 +303,8 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
         if (connection.isLeaving()) return;
         long queued = noteQueued();
         if (isCrowded && !isBackpressured()) readAgain();
-        boolean progress = outbox.sentBytes() != sentBytes;
-        sentBytes = outbox.sentBytes();
-        if (progress || queued == 0) lastDrainedNanos = now;
-        if (progress) lastUsedNanos = now;
-        if (queued > limits.outboundBytes()) {
-            reject(ServerMetric.CLIENT_STALLED_CLOSED, queued + " bytes of responses are unread");
-        } else if (now - lastDrainedNanos > limits.stalled().toNanos()) {
-            reject(
-                    ServerMetric.CLIENT_STALLED_CLOSED,
-                    "has read nothing for " + limits.stalled() + ", bytes=" + queued);
-        } else if (queued == 0 && now - lastUsedNanos > limits.idle().toNanos()) {
-            reject(ServerMetric.CLIENT_IDLE_CLOSED, "idle for " + limits.idle());
-        } else if (isSlow(now)) {
-            reject(ServerMetric.CLIENT_FRAMES_SLOW, "a frame did not complete within " + limits.frameDeadline());
-        }
-    }
-
-    private boolean isSlow(long now) {
-        boolean unfinished = unfinishedSinceNanos != COMPLETE && !paused && !isCrowded && !isQueued;
-        return unfinished && now - unfinishedSinceNanos > limits.frameDeadline().toNanos();
+        timeouts.check(now, queued, outbox.sentBytes(), !paused && !isCrowded && !isQueued)
+                .ifPresent(expiry -> reject(expiry.metric(), expiry.why()));
     }
 
     @Override
@@ -339,7 +315,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
         if (paused) {
             meter.add(ServerMetric.CLIENT_READING_PAUSED, 1);
         } else {
-            if (unfinishedSinceNanos != COMPLETE) unfinishedSinceNanos = clients.now();
+            timeouts.onResumed(clients.now());
             // Processes bytes that were received before the pause.
             ctx.executor().execute(this::readAgain);
         }
