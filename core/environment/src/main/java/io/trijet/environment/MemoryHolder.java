@@ -85,8 +85,8 @@ public enum MemoryHolder {
     CLIENT_PUSHES(REQUESTS, mebibytes(1)),
     /// The headers of replies that wait for their client's confirmation.
     REPLY_HEADERS(REQUESTS, mebibytes(4)),
-    /// The long list that is being encoded.
-    LISTS(REQUESTS),
+    /// The long lists that are being encoded. The minimum fits a page of topics or groups, as tools request them.
+    LISTS(REQUESTS, mebibytes(4).strict()),
     /// Responses whose size depends on what clients have stored, while they are encoded.
     ENCODED_RESPONSES(REQUESTS, mebibytes(1).strict()),
     /// Messages that are being sent over HTTP.

@@ -131,6 +131,6 @@ final class ControllerAssembly {
                         routes.leaders(),
                         routes.addresses(),
                         routes.foreign(),
-                        services.node().requests().parked()));
+                        services.node().requests().parkingRoom()));
     }
 }

@@ -81,6 +81,44 @@ final class ListResponsesTest {
         assertThat(budget.usedBytes(MemoryShare.REQUESTS)).isZero();
     }
 
+    @Test
+    void the_list_of_all_topics_is_counted_in_the_budget_while_it_is_encoded() {
+        create(RequestCode.UPDATE_AND_CREATE_TOPIC_LIST, "topicConfigList", "topicName");
+        var leader = world.leader();
+        var budget = leader.machine.environment().memory();
+        var line = world.connect();
+
+        int list = world.post(leader, line, RequestCode.GET_ALL_TOPIC_CONFIG, Fields.NONE);
+        leader.lane()
+                .post(() -> assertThat(budget.usedBytes(MemoryShare.REQUESTS)).isGreaterThan(256 << 10));
+        world.settle();
+
+        assertThat(line.answer(list).orElseThrow().code()).isEqualTo(ResponseCode.SUCCESS);
+        assertThat(budget.usedBytes(MemoryShare.REQUESTS)).isZero();
+    }
+
+    @Test
+    void a_full_budget_rejects_the_whole_list_of_groups_and_serves_its_pages() {
+        create(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP_LIST, "groupConfigList", "groupName");
+        var leader = world.leader();
+        var budget = leader.machine.environment().memory();
+        var others = budget.open(MemoryHolder.HTTP_RESPONSES);
+        others.set(budget.limitBytes(MemoryShare.REQUESTS));
+        var otherList = budget.open(MemoryHolder.LISTS);
+        otherList.reserve(otherList.minimumBytes() / 2);
+        var line = world.connect();
+        int code = RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG;
+
+        var whole = world.ask(leader, line, code, Fields.NONE);
+        var page = world.ask(leader, line, code, Fields.of("groupSeq", "0", "maxGroupNum", "2000"));
+
+        assertThat(List.of(whole.code(), page.code())).containsExactly(ResponseCode.SYSTEM_BUSY, ResponseCode.SUCCESS);
+        otherList.set(0);
+        assertThat(budget.usedBytes(MemoryShare.REQUESTS)).isEqualTo(others.heldBytes());
+        others.set(0);
+        assertThat(world.ask(leader, line, code, Fields.NONE).code()).isEqualTo(ResponseCode.SUCCESS);
+    }
+
     private void fillNamespace() {
         var line = world.connect();
         for (int i = 0; i < 200; i++) {

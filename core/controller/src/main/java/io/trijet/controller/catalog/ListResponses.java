@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.controller.catalog;
 
+import io.trijet.environment.Job;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryHolder;
+import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Response;
@@ -11,6 +13,7 @@ import io.trijet.protocol.json.JsonValue;
 import io.trijet.protocol.json.StepwiseEncoder;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.request.BoundedResponses;
+import io.trijet.shard.request.Charge;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestMemory;
 import java.util.ArrayDeque;
@@ -21,15 +24,23 @@ import org.jspecify.annotations.Nullable;
 /// Responds to requests for long lists, such as all topics or policies, in steps: encoding one at once can take longer
 /// than an election timeout.
 ///
-/// Requests are served in order, so only one response is built at a time. Owned by the first shard's lane.
+/// Requests are served in order, so only one response is built at a time. Its text is charged to the memory budget,
+/// and a list that has no room is rejected as busy. Owned by the first shard's lane.
 public final class ListResponses {
     private static final Tunable VALUES_PER_STEP = new Tunable("ListResponses.VALUES_PER_STEP", 20_000, 640);
     private static final Tunable BYTES_PER_STEP = new Tunable("ListResponses.BYTES_PER_STEP", 256 << 10, 64);
+    /// The number of copies of a text that are on the heap when it is finished.
+    private static final int COPIES = 2;
 
     /// A response whose body is not yet encoded.
     public interface Draft {
         /// Encodes the next part. Returns the response once it is complete.
         Optional<Response> step();
+
+        /// Returns the size of the text so far.
+        default long encodedBytes() {
+            return 0;
+        }
 
         /// Wraps a response that needs no encoding.
         static Draft of(Response response) {
@@ -37,10 +48,23 @@ public final class ListResponses {
         }
     }
 
-    private record Waiting(Exchange exchange, Supplier<Draft> draft) {}
+    private record Encoding(StepwiseEncoder encoder, Supplier<Optional<Response>> next) implements Draft {
+        @Override
+        public Optional<Response> step() {
+            return next.get();
+        }
+
+        @Override
+        public long encodedBytes() {
+            return encoder.minBytes();
+        }
+    }
+
+    private record Waiting(Exchange exchange, Supplier<Draft> draft, Charge text) {}
 
     private final ShardContext context;
-    private final MemoryAccount share;
+    private final MemoryAccount memory;
+    private final Job encoding;
     private final BoundedResponses responses;
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
     /// The response being encoded for the first waiting request; null until encoding starts.
@@ -48,54 +72,57 @@ public final class ListResponses {
 
     public ListResponses(ShardContext context) {
         this.context = context;
-        share = context.account(MemoryHolder.LISTS);
+        memory = context.account(MemoryHolder.LISTS);
+        encoding = Job.in(context.lane(), "encoding a list", ReadPriority.CLIENT, this::step);
         responses = new BoundedResponses(context);
     }
 
     /// Returns a draft of a body whose size the catalog's limits bound.
     public Draft whole(Fields fields, JsonValue body) {
         var encoder = new StepwiseEncoder(body);
-        return () -> encoder.writeValues(context.tuned(VALUES_PER_STEP))
-                ? Optional.of(Response.ok(fields, encoder.finish()))
-                : Optional.empty();
+        return new Encoding(encoder, () -> {
+            boolean isComplete = encoder.writeValues(context.tuned(VALUES_PER_STEP));
+            if (!memory.admits(COPIES * encoder.minBytes())) return Optional.of(busy());
+            return isComplete ? Optional.of(Response.ok(fields, encoder.finish())) : Optional.empty();
+        });
     }
 
     /// Returns a draft that ends in a rejection if the body is too large: see `BoundedResponses`.
     public Draft bounded(JsonValue body, String remedy) {
         var encoder = new StepwiseEncoder(body);
-        return () -> {
-            // The text is charged only between steps, so that it does not reduce its own room.
-            share.set(0);
-            var response = responses.encodeStep(encoder, context.tuned(BYTES_PER_STEP), remedy);
-            if (response.isEmpty()) share.set(encoder.minBytes());
-            return response;
-        };
+        return new Encoding(encoder, () -> responses.encodeStep(encoder, context.tuned(BYTES_PER_STEP), remedy));
     }
 
     /// Queues a request, and calls `draft` when its turn comes. Rejects it as busy if it would have to wait and the
     /// memory budget has no room for it.
     public void respond(Exchange exchange, Supplier<Draft> draft) {
-        if (!waiting.isEmpty() && !share.hasRoom(RequestMemory.headBytes(exchange.request()))) {
-            exchange.reject(ResponseCode.SYSTEM_BUSY, share.reject());
+        if (!waiting.isEmpty() && !memory.hasRoom(RequestMemory.headBytes(exchange.request()))) {
+            exchange.answer(busy());
             return;
         }
-        waiting.add(new Waiting(exchange, draft));
-        if (waiting.size() == 1) step();
+        waiting.add(new Waiting(exchange, draft, exchange.retainIn(memory)));
+        if (waiting.size() == 1) encoding.run();
     }
 
-    private void step() {
+    private Response busy() {
+        return Response.reject(ResponseCode.SYSTEM_BUSY, memory.reject());
+    }
+
+    private Job.Next step() {
         var first = waiting.getFirst();
-        first.exchange.guard(() -> encode(first));
+        first.exchange.resuming(() -> encode(first)).run();
         if (first.exchange.isAnswered()) {
             waiting.removeFirst();
             current = null;
         }
-        if (!waiting.isEmpty()) context.lane().yieldThen(this::step);
+        return waiting.isEmpty() ? Job.Next.DONE : Job.Next.MORE;
     }
 
     private void encode(Waiting request) {
         var draft = current == null ? request.draft.get() : current;
         current = draft;
-        draft.step().ifPresent(request.exchange::answer);
+        // The text is charged only between steps, so that it does not reduce its own room.
+        request.text.set(0);
+        draft.step().ifPresentOrElse(request.exchange::answer, () -> request.text.set(draft.encodedBytes()));
     }
 }

@@ -27,8 +27,8 @@ import io.trijet.shard.ShardContext;
 import io.trijet.shard.feature.Feature;
 import io.trijet.shard.request.BoundedResponses;
 import io.trijet.shard.request.Exchange;
-import io.trijet.shard.request.PendingRequestLimit;
 import io.trijet.shard.request.RequestHandlers;
+import io.trijet.shard.request.RequestRoom;
 import io.trijet.shard.state.Lineage;
 import io.trijet.shard.state.RecentForks;
 import io.trijet.shard.state.StateChange;
@@ -64,7 +64,7 @@ public final class NameServer implements Feature {
             KnownLeaders known,
             ClientAddresses addresses,
             ForeignBrokers foreign,
-            PendingRequestLimit parked) {}
+            RequestRoom parked) {}
 
     private final ShardContext context;
     private final StateMachine machine;

@@ -3,15 +3,13 @@ package io.trijet.controller.route;
 
 import io.trijet.cluster.config.Limit;
 import io.trijet.cluster.leader.ShardLeaders;
-import io.trijet.environment.Lane;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.request.ArrivedRequest;
 import io.trijet.shard.request.Exchange;
-import io.trijet.shard.request.PendingRequestLimit;
 import io.trijet.shard.request.RequestMemory;
-import java.util.ArrayList;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
+import io.trijet.shard.request.RequestRoom;
+import io.trijet.shard.request.WaitQueue;
+import java.util.OptionalLong;
 
 /// Route requests that are held during an election, until the leader is known or has been missing for longer than any
 /// election takes. A client that receives a route without a leader queries again only after half a minute, or drops the
@@ -26,60 +24,45 @@ final class PendingRouteRequests {
     private record Waiting(Exchange exchange, Runnable answer) {}
 
     private final ShardContext context;
-    private final PendingRequestLimit parked;
     private final BrokerRoutes routes;
     private final long holdNanos;
-    private List<Waiting> held = new ArrayList<>();
-    private Lane.@Nullable Timer alarm;
+    /// All requests wait for the same event, so the queue has a single key.
+    private final WaitQueue<Boolean, Waiting> held;
 
-    PendingRouteRequests(ShardContext context, ShardLeaders leads, PendingRequestLimit parked, BrokerRoutes routes) {
+    PendingRouteRequests(ShardContext context, ShardLeaders leads, RequestRoom parking, BrokerRoutes routes) {
         this.context = context;
-        this.parked = parked;
         this.routes = routes;
         holdNanos = context.config().limits().get(Limit.ROUTE_HOLD);
+        // Another leader may have been lost since a request's deadline was set.
+        held = new WaitQueue<>(context, parking, due -> whenSettled(due.exchange, due.answer));
         if (context.config().electsLeaders()) leads.listen(() -> context.lane().post(this::respondIfSettled));
     }
 
     /// Runs `answer` now, or when the leaders are known.
     void whenSettled(Exchange exchange, Runnable answer) {
-        boolean mustWait = context.config().electsLeaders() && !isSettled();
-        if (!mustWait || isLarge(exchange.request()) || !parked.tryAcquire(0)) {
-            answer.run();
-            return;
-        }
-        held.add(new Waiting(exchange, answer));
-        if (alarm == null) setAlarm();
+        var until = holdUntilNanos();
+        boolean isHeld = until.isPresent()
+                && !isLarge(exchange.request())
+                && held.add(true, exchange, until.getAsLong(), new Waiting(exchange, answer))
+                        .isEmpty();
+        if (!isHeld) answer.run();
     }
 
     private static boolean isLarge(ArrivedRequest request) {
         return RequestMemory.headBytes(request) + request.body().byteSize() > MAX_HELD_BYTES;
     }
 
-    private boolean isSettled() {
+    /// Returns the time until which requests are held, or empty if they are answered now.
+    private OptionalLong holdUntilNanos() {
+        if (!context.config().electsLeaders()) return OptionalLong.empty();
         var settled = routes.settledNanos(holdNanos);
-        return settled.isEmpty() || settled.getAsLong() - context.clock().nanos() <= 0;
-    }
-
-    private void setAlarm() {
-        long settledNanos =
-                routes.settledNanos(holdNanos).orElse(context.clock().nanos());
-        alarm = context.lane().at(settledNanos, () -> {
-            alarm = null;
-            respondIfSettled();
-        });
+        return settled.isPresent() && settled.getAsLong() - context.clock().nanos() > 0
+                ? settled
+                : OptionalLong.empty();
     }
 
     private void respondIfSettled() {
-        if (held.isEmpty()) return;
-        if (isSettled()) {
-            var toAnswer = held;
-            held = new ArrayList<>();
-            for (var query : toAnswer) {
-                parked.release(0);
-                if (!query.exchange.isAnswered()) query.answer.run();
-            }
-        } else if (alarm == null) {
-            setAlarm();
-        }
+        if (held.count() == 0 || holdUntilNanos().isPresent()) return;
+        for (var query : held.takeAll()) query.exchange.resuming(query.answer).run();
     }
 }
