@@ -31,6 +31,7 @@ import io.trijet.controller.member.NodeListRejection;
 import io.trijet.controller.member.NodeListRule;
 import io.trijet.controller.upgrade.UpgradeOutcome;
 import io.trijet.dispatch.access.AccessControl;
+import io.trijet.dispatch.access.MissingUsers;
 import io.trijet.dispatch.forward.Forwarder;
 import io.trijet.dispatch.overload.SendShedder;
 import io.trijet.dispatch.quota.QuotaViolations;
@@ -345,7 +346,10 @@ public final class BrokerNode implements AutoCloseable {
         return ShardStatus.join(
                 config,
                 startedWallMillis,
-                admission.rejection().map(AdmissionRejection::message).or(access()::tooEarly),
+                admission
+                        .rejection()
+                        .map(AdmissionRejection::message)
+                        .or(() -> access().tooEarly().map(MissingUsers::message)),
                 shutdown.isDrained(),
                 replicas.all().stream()
                         .filter(shard -> !config.added().isComing(shard.number()))

@@ -116,7 +116,8 @@ final class AccessTest {
         var replaced = world.node(0);
         replaced.replaceDisk();
         world.world.runFor(Duration.ofSeconds(5).toNanos());
-        assertThat(replaced.broker().access().tooEarly()).get().asString().contains("not loaded the cluster's users");
+        assertThat(replaced.broker().access().tooEarly().orElseThrow().message())
+                .contains("not loaded the cluster's users");
 
         world.node(1).start();
         world.node(2).start();
@@ -228,6 +229,7 @@ final class AccessTest {
         for (int millis = 0; millis < 5000 && !client.isAnswered(1); millis++) {
             assertThat(away.broker()
                             .access()
+                            .operators()
                             .rejection(TEAM_A, OperatorAccess.toCluster(Action.GET), "test", "10.0.1.1"))
                     .isPresent();
             if (client.isClosed || millis == 0) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.cluster.config.AccessMode;
 import io.trijet.cluster.config.AccessSettings;
 import io.trijet.cluster.config.UserSecrets;
+import io.trijet.dispatch.access.Denial;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.access.Acl;
@@ -43,7 +44,12 @@ final class PersonAccessTest {
 
     /// The person has the super user's name, which must not count.
     private Optional<String> rejection(OperatorAccess needed, String... roles) {
-        return cluster.node(0).broker().access().rejection("admin", List.of(roles), needed, "reset", "10.0.1.1");
+        return cluster.node(0)
+                .broker()
+                .access()
+                .operators()
+                .rejection("admin", List.of(roles), needed, "reset", "10.0.1.1")
+                .map(Denial::message);
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.cluster.config.AccessMode;
 import io.trijet.cluster.config.AccessSettings;
 import io.trijet.cluster.config.UserSecrets;
+import io.trijet.dispatch.access.Denial;
 import io.trijet.environment.Address;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
@@ -219,9 +220,12 @@ final class SecretRotationTest {
         var broker = cluster.node(1).broker();
         for (var user : List.of(FORMER, NEW)) assertThat(denialOfCall(user)).isEmpty();
         for (var user : List.of(FORMER, NEW))
-            assertThat(broker.access().rejection(user, OperatorAccess.toCluster(Action.UPDATE), "test", "10.0.1.1"))
+            assertThat(broker.access()
+                            .operators()
+                            .rejection(user, OperatorAccess.toCluster(Action.UPDATE), "test", "10.0.1.1"))
                     .isEmpty();
         assertThat(broker.access()
+                        .operators()
                         .rejection(
                                 new Credentials("team", "x"),
                                 OperatorAccess.toCluster(Action.UPDATE),
@@ -229,7 +233,9 @@ final class SecretRotationTest {
                                 "10.0.1.1"))
                 .isPresent();
         assertDone(finish());
-        assertThat(broker.access().rejection(FORMER, OperatorAccess.toCluster(Action.UPDATE), "test", "10.0.1.1"))
+        assertThat(broker.access()
+                        .operators()
+                        .rejection(FORMER, OperatorAccess.toCluster(Action.UPDATE), "test", "10.0.1.1"))
                 .isPresent();
         assertThat(denialOfCall(FORMER)).contains("check signature failed.");
     }
@@ -241,7 +247,11 @@ final class SecretRotationTest {
         mac.init(new SecretKeySpec(user.secret().getBytes(StandardCharsets.UTF_8), "HmacSHA1"));
         var signature = HexFormat.of().withUpperCase().formatHex(mac.doFinal(time.getBytes(StandardCharsets.UTF_8)));
         var proof = Optional.of(new SignedText(user.user(), time, signature));
-        return cluster.node(1).broker().access().rejection(proof, List.of(), "call", new Address("10.0.1.1", 1));
+        return cluster.node(1)
+                .broker()
+                .access()
+                .rejection(proof, List.of(), "call", new Address("10.0.1.1", 1))
+                .map(Denial::message);
     }
 
     @Test

@@ -170,7 +170,7 @@ public final class MessagingService implements CallService {
                         needed,
                         call.method().name(),
                         call.caller().remote())
-                .map(why -> Statuses.of(Code.UNAUTHORIZED, why));
+                .map(why -> Statuses.of(Code.UNAUTHORIZED, why.message()));
     }
 
     /// Authorizes the request and serves it. The request waits until the node has loaded the cluster's users.
@@ -258,7 +258,7 @@ public final class MessagingService implements CallService {
         /// A stream is always charged, because an error would end its session. It has one request at a time.
         private boolean chargeOrReject(long bytes) {
             if (bytes > SMALL_BYTES && !call.method().isStream() && !callMemory.admits(bytes)) {
-                rejectAtOnce(Statuses.of(Code.TOO_MANY_REQUESTS, callMemory.reject()));
+                rejectAtOnce(Statuses.busy(callMemory.reject()));
                 return false;
             }
             call.chargeTo(callMemory, bytes);

@@ -3,6 +3,7 @@ package io.trijet.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.dispatch.access.Denial;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
@@ -117,7 +118,9 @@ final class UserChangesTest {
             return member.broker()
                     .orElseThrow()
                     .access()
+                    .operators()
                     .rejection(given, OperatorAccess.toCluster(Action.GET), "test", "10.0.0.1")
+                    .map(Denial::message)
                     .filter(why -> why.contains("the user does not exist") || why.contains("has not loaded"))
                     .isEmpty();
         }

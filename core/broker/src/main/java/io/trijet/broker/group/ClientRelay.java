@@ -2,6 +2,7 @@
 package io.trijet.broker.group;
 
 import io.trijet.cluster.BrokerMetric;
+import io.trijet.dispatch.access.Denial;
 import io.trijet.dispatch.access.Signer;
 import io.trijet.dispatch.client.Client;
 import io.trijet.dispatch.client.ClientLocation;
@@ -162,7 +163,10 @@ public final class ClientRelay implements Feature {
         return Response.reject(
                 ResponseCode.NO_PERMISSION,
                 "the client '" + client.id() + "' may not receive this: "
-                        + pushes.permissions().rejection(client, needed).orElse("try again"));
+                        + pushes.permissions()
+                                .rejection(client, needed)
+                                .map(Denial::message)
+                                .orElse("try again"));
     }
 
     private static Response ambiguous(PushToClient call) {

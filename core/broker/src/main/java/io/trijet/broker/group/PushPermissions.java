@@ -8,6 +8,7 @@ import static io.trijet.protocol.access.Action.PUB;
 import static io.trijet.protocol.access.Action.SUB;
 
 import io.trijet.dispatch.access.AccessControl;
+import io.trijet.dispatch.access.Denial;
 import io.trijet.dispatch.client.Client;
 import io.trijet.protocol.PushToClient;
 import io.trijet.protocol.RequestCode;
@@ -98,8 +99,8 @@ public final class PushPermissions {
     }
 
     /// Returns the reason why the client may not receive the push, or empty if it may.
-    Optional<String> rejection(Client client, List<RequiredAccess> needed) {
-        if (isUnverified(client)) return Optional.of("its user is unknown");
+    Optional<Denial> rejection(Client client, List<RequiredAccess> needed) {
+        if (isUnverified(client)) return Optional.of(new Denial("its user is unknown"));
         return client.signer().flatMap(signer -> access.rejection(signer, needed, client.address()));
     }
 }

@@ -69,7 +69,7 @@ public final class ForeignBrokers {
     Optional<Response> register(RegisterBroker request, Connection connection) {
         var replica = request.replica();
         var fault = fault(request);
-        if (fault.isPresent()) return Optional.of(Response.reject(ResponseCode.SYSTEM_ERROR, fault.get()));
+        if (fault.isPresent()) return fault;
         var broker = brokers.getOrDefault(replica.broker(), new ForeignBroker(replica.broker(), replica.cluster()));
         long addedBytes = broker.addedBytes(request);
         if (addedBytes > 0 && !memory.hasRoom(addedBytes)) {
@@ -110,7 +110,7 @@ public final class ForeignBrokers {
         return process.address().equals(replica.address());
     }
 
-    private Optional<String> fault(RegisterBroker request) {
+    private Optional<Response> fault(RegisterBroker request) {
         return nameFault(request.replica())
                 .or(() -> before(request.replica()).flatMap(process -> successorFault(request, process)))
                 .or(() -> limitFault(request));
@@ -120,42 +120,45 @@ public final class ForeignBrokers {
         return Optional.ofNullable(brokers.get(replica.broker())).map(broker -> broker.processes.get(replica.id()));
     }
 
-    private Optional<String> nameFault(Replica replica) {
+    private Optional<Response> nameFault(Replica replica) {
         boolean areNames = Stream.of(replica.broker(), replica.cluster())
                 .allMatch(name -> NAME.matcher(name).matches());
-        if (!areNames)
-            return Optional.of("broker and cluster names must have 1 to 255 printable characters and no spaces");
+        if (!areNames) return invalid("broker and cluster names must have 1 to 255 printable characters and no spaces");
         if (config.shards().contains(replica.broker()))
-            return Optional.of("this cluster already has a broker name " + replica.broker()
+            return invalid("this cluster already has a broker name " + replica.broker()
                     + ": rename it in one of the two clusters (groups, brokerName)");
         return Optional.empty();
     }
 
     /// Returns an error if the request would replace a process at another address that has a newer state version.
-    private static Optional<String> successorFault(RegisterBroker request, BrokerProcess before) {
+    private static Optional<Response> successorFault(RegisterBroker request, BrokerProcess before) {
         boolean isEarlier =
                 before.version().stateVersion() > request.topics().version().stateVersion();
         if (isAt(request.replica(), before) || !isEarlier) return Optional.empty();
-        return Optional.of("another broker has replaced " + request.replica().address() + ": " + before.address());
+        return invalid("another broker has replaced " + request.replica().address() + ": " + before.address());
     }
 
-    private Optional<String> limitFault(RegisterBroker request) {
+    private Optional<Response> limitFault(RegisterBroker request) {
         var name = request.replica().broker();
         var reported = request.topics().topics();
         boolean isNew = before(request.replica()).isEmpty();
         // A single-topic update from an unknown broker, which will report all its topics within half a minute.
         if (isNew && reported.size() == 1)
-            return Optional.of(
+            return invalid(
                     "broker " + name + " is not registered yet: a registration with a single topic is not sufficient");
         int max = config.limits().count(Limit.MAX_FOREIGN_BROKERS);
         if (isNew && processCount() >= max)
-            return Optional.of("the maximum of " + max + " foreign brokers is reached: max-foreign-brokers");
+            return invalid("the maximum of " + max + " foreign brokers is reached: max-foreign-brokers");
         var known = Optional.ofNullable(brokers.get(name));
         long added = known.map(broker -> broker.countNew(reported)).orElse((long) reported.size());
         if (topicCount() + added > maxTopics())
-            return Optional.of("foreign brokers would have more than " + maxTopics()
+            return invalid("foreign brokers would have more than " + maxTopics()
                     + " topics, counted once per broker name: max-foreign-topics");
         return Optional.empty();
+    }
+
+    private static Optional<Response> invalid(String why) {
+        return Optional.of(Response.reject(ResponseCode.SYSTEM_ERROR, why));
     }
 
     int processCount() {

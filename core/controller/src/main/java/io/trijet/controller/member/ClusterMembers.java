@@ -162,6 +162,6 @@ public final class ClusterMembers implements Feature {
                 .or(() -> NodeListRule.stillVoting(
                         next, context.name(), parts.replication().view().voters()))
                 .or(() -> disks.usage().objection(before, next))
-                .or(() -> memory.placementError(before, next).map(NO_ROOM::because));
+                .or(() -> memory.placementError(before, next).map(heap -> NO_ROOM.because(heap.message())));
     }
 }

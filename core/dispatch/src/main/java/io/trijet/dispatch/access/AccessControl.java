@@ -8,7 +8,6 @@ import io.trijet.environment.Address;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Environment;
 import io.trijet.environment.Meter;
-import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.RequestCode;
@@ -17,14 +16,10 @@ import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.Result;
 import io.trijet.protocol.SignedText;
-import io.trijet.protocol.access.Acl;
 import io.trijet.protocol.access.Action;
-import io.trijet.protocol.access.Credentials;
-import io.trijet.protocol.access.OperatorAccess;
 import io.trijet.protocol.access.RequiredAccess;
 import io.trijet.protocol.access.RequiredAccess.ToResource;
 import io.trijet.protocol.access.Resource;
-import io.trijet.protocol.access.RoleName;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.message.MessageAccess;
 import io.trijet.shard.request.ArrivedRequest;
@@ -34,7 +29,6 @@ import io.trijet.shard.request.Submission;
 import io.trijet.shard.state.AccessTable;
 import io.trijet.shard.state.SharedCatalog;
 import io.trijet.shard.state.User;
-import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
@@ -43,16 +37,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The single place that authenticates and authorizes a client's request (RocketMQ: `AuthenticationPipeline`,
-/// `AuthorizationPipeline`).
+/// `AuthorizationPipeline`). `OperatorControl` does the same for HTTP.
 ///
 /// Thread-safe. Called once, on the node where the request enters the cluster: a forwarded or parked request has
 /// already been admitted. Uses the committed users and policies, which are the same on all members.
 public final class AccessControl implements MessageAccess {
-    /// The Trijet-specific response field that marks an authentication or authorization failure.
-    private static final String DENIED = "trijetDenied";
-
-    private static final String UNKNOWN_USERS = "the node has not loaded the cluster's users yet: wait";
-
     private final AccessSettings settings;
     private final SharedCatalog catalog;
     private final Resource cluster;
@@ -62,6 +51,7 @@ public final class AccessControl implements MessageAccess {
     private final Meter meter;
     private final FeatureLevel level;
     private final RequestFrames frames;
+    private final OperatorControl operators;
 
     public AccessControl(
             AccessSettings settings,
@@ -78,6 +68,8 @@ public final class AccessControl implements MessageAccess {
         log = new AccessLog(environment.clock());
         meter = environment.meter();
         frames = new RequestFrames(environment);
+        operators =
+                new OperatorControl(this::table, this::knowsUsers, this.cluster, signatures, log, settings.isAudited());
         catalog.listen(() -> signatures.retain(table()));
     }
 
@@ -91,19 +83,18 @@ public final class AccessControl implements MessageAccess {
         return rotated;
     }
 
-    /// Returns the reason why clients cannot be authenticated yet, or empty once they can. Either this node has not
-    /// loaded the users, or a new cluster has not created its first user, which takes about a second after the
-    /// first election.
-    public Optional<String> tooEarly() {
+    public OperatorControl operators() {
+        return operators;
+    }
+
+    /// Returns the reason why clients cannot be authenticated yet, or empty once they can.
+    public Optional<MissingUsers> tooEarly() {
         if (settings.mode() != AccessMode.ENFORCING) return Optional.empty();
-        if (!knowsUsers()) return Optional.of(UNKNOWN_USERS);
+        if (!knowsUsers()) return Optional.of(MissingUsers.NOT_LOADED);
         boolean awaitsFirst = settings.firstUser().isPresent()
                 && table().users().isEmpty()
                 && level.rejection("users").isEmpty();
-        return awaitsFirst
-                ? Optional.of("the cluster has no user yet: the leader of the first"
-                        + " broker name creates one from its first-user-file")
-                : Optional.empty();
+        return awaitsFirst ? Optional.of(MissingUsers.NOT_CREATED) : Optional.empty();
     }
 
     /// Returns whether this node's user table is up to date, so that it will not accept users who were revoked
@@ -125,7 +116,7 @@ public final class AccessControl implements MessageAccess {
         var tooEarly = tooEarly();
         if (tooEarly.isPresent()) {
             meter.add(BrokerMetric.REQUESTS_TOO_EARLY, 1);
-            connection.close(tooEarly.get());
+            connection.close(tooEarly.get().message());
             return Optional.empty();
         }
         // Read the table after the check, because another event loop may have just brought it up to date.
@@ -142,11 +133,16 @@ public final class AccessControl implements MessageAccess {
     }
 
     /// Logs a denial and rejects the request. Returns false if permissive mode serves the request anyway.
-    private boolean deny(String why, Frame frame, Connection connection) {
+    private boolean deny(Denial why, Frame frame, Connection connection) {
         meter.add(BrokerMetric.REQUESTS_DENIED, 1);
         boolean isServed = settings.mode() == AccessMode.PERMISSIVE && !isGuarded(table(), frame.code());
-        log.denied(frame.fields().get(RequestSignature.ACCESS_KEY), frame.code(), connection.remote(), why, isServed);
-        if (!isServed) RequestFrames.fail(frame, connection, denied(why));
+        log.denied(
+                frame.fields().get(RequestSignature.ACCESS_KEY),
+                frame.code(),
+                connection.remote(),
+                why.message(),
+                isServed);
+        if (!isServed) RequestFrames.fail(frame, connection, why.response());
         return !isServed;
     }
 
@@ -157,7 +153,7 @@ public final class AccessControl implements MessageAccess {
         var tooEarly = tooEarly();
         if (tooEarly.isPresent()) {
             meter.add(BrokerMetric.REQUESTS_TOO_EARLY, 1);
-            request.reject(ResponseCode.SERVICE_NOT_AVAILABLE, tooEarly.get());
+            request.answer(tooEarly.get().response());
             return Optional.empty();
         }
         var users = table();
@@ -171,9 +167,10 @@ public final class AccessControl implements MessageAccess {
         if (why.isEmpty() && user != null) why = rejection(users, user, request, settings.isAudited());
         if (why.isPresent()) {
             meter.add(BrokerMetric.REQUESTS_DENIED, 1);
-            log.denied(name, request.command().code(), request.remote(), why.get(), !isEnforcing());
+            log.denied(
+                    name, request.command().code(), request.remote(), why.get().message(), !isEnforcing());
             if (isEnforcing()) {
-                request.answer(denied(why.get()));
+                request.answer(why.get().response());
                 return Optional.empty();
             }
         }
@@ -186,16 +183,16 @@ public final class AccessControl implements MessageAccess {
 
     /// Returns the reason for denying a gRPC call, regardless of the mode: a missing or invalid signature, or a
     /// missing permission. `call` is its name for the log.
-    public Optional<String> rejection(
+    public Optional<Denial> rejection(
             Optional<SignedText> proof, List<RequiredAccess> needed, String call, Address remote) {
         var users = table();
         var name = proof.map(SignedText::user).orElse(null);
         var user = name == null ? null : users.user(name);
         var why = authenticationFault(name, user, signature -> signature.matches(proof.orElseThrow()));
-        if (why.isEmpty() && user != null) why = rejection(users, user, needed, remote.host());
+        if (why.isEmpty() && user != null) why = PermissionRules.rejection(users, user, needed, remote.host());
         if (why.isEmpty()) return why;
         meter.add(BrokerMetric.REQUESTS_DENIED, 1);
-        log.denied(name == null ? "-" : name, call, remote.toString(), why.get());
+        log.denied(name == null ? "-" : name, call, remote.toString(), why.get().message());
         return why;
     }
 
@@ -207,20 +204,19 @@ public final class AccessControl implements MessageAccess {
     }
 
     /// Returns the reason why a new request from this signer would now be denied, or empty if it would be allowed.
-    public Optional<String> rejection(Signer signer, List<RequiredAccess> needed, Address remote) {
-        if (!knowsUsers()) return Optional.of(UNKNOWN_USERS);
+    public Optional<Denial> rejection(Signer signer, List<RequiredAccess> needed, Address remote) {
+        if (!knowsUsers()) return Optional.of(MissingUsers.NOT_LOADED.denial());
         var users = table();
         var user = users.user(signer.user());
-        if (user != null && signer.isValidFor(user)) return rejection(users, user, needed, remote.host());
-        return Optional.of("the credentials of User:" + signer.user() + " were revoked.");
+        if (user != null && signer.isValidFor(user))
+            return PermissionRules.rejection(users, user, needed, remote.host());
+        return Denial.because("the credentials of User:" + signer.user() + " were revoked.");
     }
 
     /// Returns whether the result is an authentication or authorization failure. Other `NO_PERMISSION` responses,
     /// which apply to every user, do not count.
     public static boolean isDenial(Result result) {
-        return result instanceof Response answer
-                && answer.code() == ResponseCode.NO_PERMISSION
-                && answer.fields().get(DENIED) != null;
+        return Denial.isIn(result);
     }
 
     /// Rechecks the permissions of a request that has waited, and returns the denial, if any. Skipped if the access
@@ -280,13 +276,11 @@ public final class AccessControl implements MessageAccess {
         var name = settings.mode() == AccessMode.ENFORCING ? by.user() : null;
         var user = name == null ? null : table().user(name);
         if (user == null || user.isSuper()) return Optional.empty();
-        var why = rejection(
-                table(),
-                user,
-                new ToResource(Resource.ofTopic(topic), request.onTopic()),
-                by.remote().host());
-        why.ifPresent(reason -> denied(by, reason));
-        return why.map(reason -> Response.reject(ResponseCode.NO_PERMISSION, reason));
+        var needed = new ToResource(Resource.ofTopic(topic), request.onTopic());
+        var why = PermissionRules.rejection(
+                table(), user, List.of(needed), by.remote().host());
+        why.ifPresent(denial -> denied(by, denial.message()));
+        return why.map(denial -> Response.reject(ResponseCode.NO_PERMISSION, denial.message()));
     }
 
     /// Returns a filter for the consumer groups whose statistics the sender of an authenticated request may read.
@@ -299,7 +293,7 @@ public final class AccessControl implements MessageAccess {
         var acl = users.effectiveAcl(name);
         var host = by.remote().host();
         Predicate<Resource> mayGet =
-                resource -> rejection(name, acl, new ToResource(resource, EnumSet.of(Action.GET)), host)
+                resource -> PermissionRules.rejection(name, acl, new ToResource(resource, EnumSet.of(Action.GET)), host)
                         .isEmpty();
         return user.isSuper() || mayGet.test(cluster) ? _ -> true : group -> mayGet.test(Resource.ofGroup(group));
     }
@@ -313,53 +307,12 @@ public final class AccessControl implements MessageAccess {
                 && fault(user, on(RequestFrames.write(request))).isEmpty();
     }
 
-    /// Authenticates and authorizes a user who presents the secret directly, as over HTTP. Returns the reason for a
-    /// denial, or empty.
-    public Optional<String> rejection(Credentials given, OperatorAccess needed, String what, String host) {
-        var why = rejection(given, needed, host);
-        if (why.isPresent()) log.denied(given.user(), what, host, why.get());
-        else if (settings.isAudited() && needed.onCluster() != Action.GET) log.admitted(given.user(), what, host);
-        return why;
-    }
-
-    private Optional<String> rejection(Credentials given, OperatorAccess needed, String host) {
-        if (!knowsUsers()) return Optional.of(UNKNOWN_USERS);
-        var user = table().user(given.user());
-        boolean isKnown = user != null && user.isEnabled() && signatures.isSecretOf(user, given.secret());
-        if (user == null || !isKnown) return Optional.of("the user does not exist, or the secret is wrong");
-        return user.isSuper()
-                ? Optional.empty()
-                : rejection("User:" + user.name(), table().effectiveAcl(user.name()), needed, host);
-    }
-
-    private Optional<String> rejection(String who, Acl acl, OperatorAccess needed, String host) {
-        var why = rejection(who, acl, new ToResource(cluster, EnumSet.of(needed.onCluster())), host);
-        if (why.isEmpty() || needed.instead().isEmpty()) return why;
-        return needed.instead().get().stream()
-                .flatMap(one -> rejection(who, acl, one, host).stream())
-                .findFirst();
-    }
-
-    /// Authorizes a person with the roles that an identity provider has confirmed. Returns the reason for a denial,
-    /// or empty. The person's name is used only for logging, and is never matched against the cluster's users.
-    public Optional<String> rejection(
-            String person, Collection<String> roles, OperatorAccess needed, String what, String host) {
-        var name = "person:" + person;
-        var ofRoles =
-                roles.stream().map(role -> table().acl(RoleName.asUser(role))).toList();
-        var why =
-                knowsUsers() ? rejection(name, Acl.none(name).and(ofRoles), needed, host) : Optional.of(UNKNOWN_USERS);
-        if (why.isPresent()) log.denied(name, what, host, why.get());
-        else if (settings.isAudited() && needed.onCluster() != Action.GET) log.admitted(name, what, host);
-        return why;
-    }
-
     private Optional<Response> denial(AccessTable users, ArrivedRequest request, boolean isAudited) {
         var name = request.user();
         var user = name == null ? null : users.user(name);
         var why = authenticationFault(name, user, on(RequestFrames.write(request)));
         if (why.isEmpty() && user != null) why = rejection(users, user, request, isAudited);
-        return why.map(AccessControl::denied);
+        return why.map(Denial::response);
     }
 
     private static Predicate<RequestSignature> on(Frame request) {
@@ -367,59 +320,32 @@ public final class AccessControl implements MessageAccess {
     }
 
     /// Returns the reason why the sender cannot be authenticated, or empty on success.
-    private Optional<String> authenticationFault(
+    private Optional<Denial> authenticationFault(
             @Nullable String name, @Nullable User user, Predicate<RequestSignature> verifies) {
         if (name == null || name.isBlank())
-            return Optional.of("username cannot be null: the request is not signed; give the client an access key");
-        return user == null ? Optional.of("User:" + name + " is not found.") : fault(user, verifies);
+            return Denial.because("username cannot be null: the request is not signed; give the client an access key");
+        return user == null ? Denial.because("User:" + name + " is not found.") : fault(user, verifies);
     }
 
     /// Returns the reason why the authenticated user may not send this request, or empty if it is allowed.
-    private Optional<String> rejection(AccessTable users, User user, ArrivedRequest request, boolean isAudited) {
+    private Optional<Denial> rejection(AccessTable users, User user, ArrivedRequest request, boolean isAudited) {
         if (user.isSuper() && !isAudited) return Optional.empty();
         var needed = request.command().needs(request.content(), cluster);
-        var why = rejection(users, user, needed, request.remote().host());
+        var why =
+                PermissionRules.rejection(users, user, needed, request.remote().host());
         if (why.isEmpty() && isAudited) log.admitted(user, request, needed, cluster);
         return why;
     }
 
     /// Returns the reason why the request cannot be authenticated as this user, or empty on success.
-    private Optional<String> fault(User user, Predicate<RequestSignature> verifies) {
-        if (!user.isEnabled()) return Optional.of("User:" + user.name() + " is disabled.");
+    private Optional<Denial> fault(User user, Predicate<RequestSignature> verifies) {
+        if (!user.isEnabled()) return Denial.because("User:" + user.name() + " is disabled.");
         if (!signatures.canOpen(user))
-            return Optional.of("the secret of User:" + user.name() + " was stored under a different key: start the node"
-                    + " with the secret-file used then, or set a new secret");
-        return signatures.find(user, verifies).isPresent() ? Optional.empty() : Optional.of("check signature failed.");
-    }
-
-    private static Optional<String> rejection(AccessTable users, User user, List<RequiredAccess> needed, String host) {
-        if (user.isSuper()) return Optional.empty();
-        return needed.stream()
-                .flatMap(one -> rejection(users, user, one, host).stream())
-                .findFirst();
-    }
-
-    private static Optional<String> rejection(AccessTable users, User user, RequiredAccess needed, String host) {
-        return switch (needed) {
-            case RequiredAccess.ToUser(var name, var isMadeSuper) -> {
-                var other = users.user(name);
-                boolean isAboutSuper = isMadeSuper || (other != null && other.isSuper());
-                yield isAboutSuper ? Optional.of("The super user can only be changed by super user") : Optional.empty();
-            }
-            case RequiredAccess.ToSettings _ -> Optional.of("Settings can only be changed by super user");
-            case ToResource resource ->
-                rejection("User:" + user.name(), users.effectiveAcl(user.name()), resource, host);
-        };
-    }
-
-    private static Optional<String> rejection(String who, Acl acl, ToResource needed, String host) {
-        var entry = acl.decisive(needed.resource(), needed.anyOf(), host);
-        if (entry.isPresent() && entry.get().isAllowed()) return Optional.empty();
-        return Optional.of(who + " has no permission to access " + needed.resource() + " from " + host + ", "
-                + (entry.isPresent() ? "the decision is deny." : "no matched policies."));
-    }
-
-    private static Response denied(String remark) {
-        return new Response(ResponseCode.NO_PERMISSION, remark, Fields.of(DENIED, "true"), Response.NO_BODY);
+            return Denial.because(
+                    "the secret of User:" + user.name() + " was stored under a different key: start the node"
+                            + " with the secret-file used then, or set a new secret");
+        return signatures.find(user, verifies).isPresent()
+                ? Optional.empty()
+                : Denial.because("check signature failed.");
     }
 }

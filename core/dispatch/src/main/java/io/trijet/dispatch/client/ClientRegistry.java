@@ -17,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -108,7 +109,7 @@ public final class ClientRegistry {
     /// its subscriptions because they are unchanged (RocketMQ: heartbeat V2).
     public Registration heartbeat(Connection connection, Client reported, boolean withoutSubscriptions, long nowNanos) {
         var excess = excess(connection, reported);
-        if (excess != null) return new Registration.TooMany(excess);
+        if (excess.isPresent()) return excess.get();
         var before = client(connection);
         var client = withoutSubscriptions ? withKnownMemberships(before, reported) : reported;
         long grown = bytes + roughBytes(client) - roughBytes(before);
@@ -116,7 +117,7 @@ public final class ClientRegistry {
             return new Registration.TooMany(
                     "registered clients would take " + grown + " bytes, max-registered-bytes is " + limits.get().bytes);
         var rejection = memory.rejection(before, client);
-        if (rejection.isPresent()) return new Registration.TooMany(rejection.get());
+        if (rejection.isPresent()) return rejection.get();
         if (before != null && before.id().equals(client.id())) client = client.sharingIdAt(before.sharedPort());
         client = memory.retain(client);
         var changed = replace(connection, before, client);
@@ -281,31 +282,36 @@ public final class ClientRegistry {
         return membership;
     }
 
-    private @Nullable String excess(Connection connection, Client client) {
+    private Optional<Registration.TooMany> excess(Connection connection, Client client) {
         if (!entries.containsKey(connection) && entries.size() >= limits.get().clients) {
-            return "this node has reached max-clients = " + limits.get().clients + " registered clients";
+            return tooMany("this node has reached max-clients = " + limits.get().clients + " registered clients");
         }
         int groups = client.memberships().size() + client.producerGroups().size();
         if (groups > limits.get().groupsPerClient) {
-            return groups + " groups in one heartbeat, max-groups-per-client is " + limits.get().groupsPerClient;
+            return tooMany(
+                    groups + " groups in one heartbeat, max-groups-per-client is " + limits.get().groupsPerClient);
         }
         for (var membership : client.memberships().values()) {
             int subscriptions = membership.subscriptions().size();
             if (subscriptions > limits.get().subscriptionsPerGroup) {
-                return subscriptions + " subscriptions in group " + membership.group()
-                        + ", max-subscriptions-per-group is " + limits.get().subscriptionsPerGroup;
+                return tooMany(subscriptions + " subscriptions in group " + membership.group()
+                        + ", max-subscriptions-per-group is " + limits.get().subscriptionsPerGroup);
             }
             for (var subscription : membership.subscriptions()) {
                 // A tag can have two hashes: the client's and the broker's.
                 int named = subscription.tags().size();
                 int tags = Math.max(named, subscription.tagHashes().size() - named);
                 if (tags > MAX_TAGS) {
-                    return tags + " tags in one subscription of group " + membership.group() + ", the maximum is "
-                            + MAX_TAGS;
+                    return tooMany(tags + " tags in one subscription of group " + membership.group()
+                            + ", the maximum is " + MAX_TAGS);
                 }
             }
         }
-        return null;
+        return Optional.empty();
+    }
+
+    private static Optional<Registration.TooMany> tooMany(String why) {
+        return Optional.of(new Registration.TooMany(why));
     }
 
     /// Fills in omitted subscriptions from the previous registration. Groups that were not registered before are

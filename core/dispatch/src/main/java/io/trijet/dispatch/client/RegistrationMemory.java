@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.dispatch.client;
 
+import io.trijet.dispatch.client.ClientRegistry.Registration.TooMany;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryHolder;
@@ -68,12 +69,12 @@ public final class RegistrationMemory {
     /// Returns an error if there is not enough memory to add or replace a local client's registration; otherwise
     /// empty. A replacement that is no larger than the old registration is rejected only if registrations already
     /// fill a quarter of the heap.
-    Optional<String> rejection(@Nullable Client before, Client after) {
+    Optional<TooMany> rejection(@Nullable Client before, Client after) {
         if (after.equals(before)) return Optional.empty();
         boolean grows = before == null || unsharedBytes(after) > unsharedBytes(before);
         long bytes = shared.containsKey(Groups.of(after)) ? ownBytes(after) : unsharedBytes(after);
         boolean fits = grows ? account.hasRoom(bytes) : !isAtCeiling();
-        return fits ? Optional.empty() : Optional.of(account.reject());
+        return fits ? Optional.empty() : Optional.of(new TooMany(account.reject()));
     }
 
     /// Returns whether registrations fill a quarter of the heap, in which case no more may be copied from other

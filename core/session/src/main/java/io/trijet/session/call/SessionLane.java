@@ -2,7 +2,10 @@
 package io.trijet.session.call;
 
 import io.trijet.environment.Clock;
+import io.trijet.environment.Job;
 import io.trijet.environment.Lane;
+import io.trijet.environment.ReadPriority;
+import io.trijet.environment.Scope;
 import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
 import io.trijet.shard.request.RequestGuard;
@@ -43,6 +46,11 @@ public final class SessionLane {
     /// Runs `task` after the other work that is ready. Must be called on the lane.
     public void yieldThen(Runnable task) {
         lane.yieldThen(() -> run(task));
+    }
+
+    /// Returns an idle job whose steps do not belong to a call. It lives as long as the lane.
+    public Job job(String name, Job.Step step) {
+        return Job.in(Scope.on(lane), name, ReadPriority.CLIENT, step).guardedBy(this::run);
     }
 
     /// Posts a task that does not belong to a call. Thread-safe.

@@ -54,4 +54,9 @@ public final class Statuses {
             default -> Code.INTERNAL_SERVER_ERROR;
         };
     }
+
+    /// Returns the status for a call that its client should repeat later.
+    public static Status busy(String why) {
+        return of(Code.TOO_MANY_REQUESTS, why);
+    }
 }

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.session.receive;
 
+import io.trijet.environment.Job;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.Tunable;
+import io.trijet.grpc.wire.Status;
 import io.trijet.session.call.SessionLane;
+import io.trijet.session.call.Statuses;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -32,27 +35,30 @@ final class DecompressionQueue {
 
     private final SessionLane lane;
     private final MemoryAccount memory;
+    private final Job passes;
     private final ArrayDeque<Entry> entries = new ArrayDeque<>();
 
     DecompressionQueue(SessionLane lane, MemoryBudget budget) {
         this.lane = lane;
         memory = budget.open(MemoryHolder.COMPRESSED_RESPONSES);
+        passes = lane.job("decompressing responses", this::pass);
     }
 
     /// Queues the response, or returns the reason for rejecting it if memory is short. For a queued response,
     /// `whenDone` runs once it is complete, is no longer wanted, or has timed out.
-    Optional<String> add(ReceiveResponse response, Runnable whenDone) {
-        if (entries.size() >= MIN_QUEUED && !memory.admits(response.roughBytes())) return Optional.of(memory.reject());
+    Optional<Status> add(ReceiveResponse response, Runnable whenDone) {
+        if (entries.size() >= MIN_QUEUED && !memory.admits(response.roughBytes()))
+            return Optional.of(Statuses.busy(memory.reject()));
         memory.reserve(response.roughBytes());
-        if (entries.isEmpty()) lane.yieldThen(this::pass);
+        passes.wake();
         entries.add(new Entry(response, lane.nanos() + MAX_WAIT_NANOS, whenDone));
         return Optional.empty();
     }
 
-    private void pass() {
+    private Job.Next pass() {
         long workBytes = 0;
         while (workBytes < lane.tuned(PASS_BYTES) && !entries.isEmpty()) workBytes += step();
-        if (!entries.isEmpty()) lane.yieldThen(this::pass);
+        return entries.isEmpty() ? Job.Next.DONE : Job.Next.MORE;
     }
 
     /// Decompresses the next part of the oldest response, and returns the work done in bytes. The first part also

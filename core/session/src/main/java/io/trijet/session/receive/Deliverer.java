@@ -46,7 +46,7 @@ record Deliverer(SessionLane lane, Renewals renewals, DecompressionQueue decompr
     private void finish(ReceiveResponse response) {
         if (!response.isWanted()) release(response);
         else if (!response.isComplete())
-            rejectAsBusy(response, "too many responses are waiting to be decompressed; try again");
+            rejectAsBusy(response, Statuses.busy("too many responses are waiting to be decompressed; try again"));
         else
             renewals.rejection(response.receive())
                     .ifPresentOrElse(why -> rejectAsBusy(response, why), () -> deliver(response));
@@ -62,9 +62,9 @@ record Deliverer(SessionLane lane, Renewals renewals, DecompressionQueue decompr
         answer(receive, Statuses.OK, response.messages());
     }
 
-    private void rejectAsBusy(ReceiveResponse response, String why) {
+    private void rejectAsBusy(ReceiveResponse response, Status why) {
         renewals.postpone(response.receive().call().caller(), response.unacked());
-        answer(response.receive(), Statuses.of(Code.TOO_MANY_REQUESTS, why), List.of());
+        answer(response.receive(), why, List.of());
     }
 
     private void release(ReceiveResponse response) {

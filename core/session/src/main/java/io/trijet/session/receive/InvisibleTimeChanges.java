@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.session.receive;
 
+import io.trijet.environment.Job;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryHolder;
@@ -32,15 +33,22 @@ final class InvisibleTimeChanges {
     private final BrokerRequests broker;
     private final String brokerName;
     private final MemoryAccount memory;
+    /// Submits queued changes after the event loop's other work. Rejected requests complete immediately, so
+    /// submitting directly could process the whole queue in one iteration.
+    private final Job continuation;
+
     private final ArrayDeque<Change> waiting = new ArrayDeque<>();
     private int inFlightCount;
-    private boolean isStepDue;
 
     InvisibleTimeChanges(SessionLane lane, BrokerRequests broker, String brokerName, MemoryBudget budget) {
         this.lane = lane;
         this.broker = broker;
         this.brokerName = brokerName;
         memory = budget.open(MemoryHolder.SESSION_REQUESTS);
+        continuation = lane.job("changing invisible times", () -> {
+            submitWaiting();
+            return Job.Next.DONE;
+        });
     }
 
     void submit(Caller caller, Supplier<Request.Encodable> request, Consumer<Result> then) {
@@ -69,20 +77,9 @@ final class InvisibleTimeChanges {
     private void send(Change change) {
         broker.sendDetached(change.caller, brokerName, change.request.get(), result -> {
             inFlightCount--;
-            continueSoon();
+            if (!waiting.isEmpty()) continuation.wake();
             change.then.accept(result);
         });
         inFlightCount++;
-    }
-
-    /// Schedules the submission of more queued changes, after the event loop's other work. Rejected requests
-    /// complete immediately, so submitting directly could process the whole queue in one iteration.
-    private void continueSoon() {
-        if (isStepDue || waiting.isEmpty()) return;
-        isStepDue = true;
-        lane.yieldThen(() -> {
-            isStepDue = false;
-            submitWaiting();
-        });
     }
 }

@@ -12,6 +12,7 @@ import io.trijet.session.call.BrokerRequests;
 import io.trijet.session.call.Call;
 import io.trijet.session.call.ClientKey;
 import io.trijet.session.call.SessionLane;
+import io.trijet.session.call.Statuses;
 import io.trijet.session.call.Times;
 import io.trijet.session.client.Sessions;
 import io.trijet.shard.state.Catalog;
@@ -124,9 +125,9 @@ public final class Receiving {
         long bytes = receive.roughBytes();
         boolean mayWait = memory.hasRoom(bytes);
         boolean mayPop = bytes <= SMALL_BYTES || memory.hasRoom(bytes - OVERDRAFT_BYTES);
-        var rejection = mayPop ? renewals.rejection(receive) : Optional.of(memory.reject());
+        var rejection = mayPop ? renewals.rejection(receive) : Optional.of(Statuses.busy(memory.reject()));
         if (rejection.isPresent()) {
-            call.reject(Code.TOO_MANY_REQUESTS, rejection.get());
+            call.reject(rejection.get());
             return;
         }
         call.releaseRequest();

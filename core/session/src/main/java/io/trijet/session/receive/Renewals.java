@@ -7,11 +7,13 @@ import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.Meter;
+import io.trijet.grpc.wire.Status;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.session.call.BrokerRequests;
 import io.trijet.session.call.Caller;
 import io.trijet.session.call.ClientKey;
 import io.trijet.session.call.SessionLane;
+import io.trijet.session.call.Statuses;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -86,11 +88,13 @@ public final class Renewals {
 
     /// Returns the reason for rejecting the receive if unacknowledged messages use too much memory; otherwise
     /// empty.
-    Optional<String> rejection(Receive receive) {
+    Optional<Status> rejection(Receive receive) {
         if (!receive.request().getAutoRenew() || memory.admits(0, HEADROOM_BYTES)) return Optional.empty();
         boolean holdsNone = holdersOf(receive.call().caller().client()).stream()
                 .allMatch(holder -> holder.messages().isEmpty());
-        return holdsNone && memory.hasRoom(-memory.minimumBytes()) ? Optional.empty() : Optional.of(memory.reject());
+        return holdsNone && memory.hasRoom(-memory.minimumBytes())
+                ? Optional.empty()
+                : Optional.of(Statuses.busy(memory.reject()));
     }
 
     /// Starts periodically extending the invisible time of messages that are about to be sent to the consumer.

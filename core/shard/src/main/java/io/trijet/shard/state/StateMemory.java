@@ -163,9 +163,9 @@ public final class StateMemory {
         return least;
     }
 
-    /// Returns an error message if the new node list, `next`, assigns a node more replicas than fit in its memory;
+    /// Returns an objection if the new node list, `next`, assigns a node more replicas than fit in its memory;
     /// otherwise empty. A node that is not a member yet has reported no limit, and passes the check.
-    public Optional<String> placementError(NodeList before, NodeList next) {
+    public Optional<HeapTooSmall> placementError(NodeList before, NodeList next) {
         var limits = new TreeMap<>(Map.of(config.self(), limitBytes()));
         for (var peer : peers) limits.put(peer.node, peer.limitBytes);
         boolean isRepair = !before.with(NodeList.Role.AWAY).containsAll(next.with(NodeList.Role.AWAY));
@@ -174,8 +174,7 @@ public final class StateMemory {
             long bytes = placedBytes(next, node);
             long maxBytes = isRepair ? limit.getValue() / 100 * REPAIR_PERCENT : limit.getValue();
             if (next.isPresent(node) && bytes > Math.max(maxBytes, placedBytes(before, node)))
-                return Optional.of(node + " would have more replicated state than its heap can hold: restart it with"
-                        + " TRIJET_NODE_HEAP=" + StateSize.heapMebibytes(bytes) + "m, or add nodes first");
+                return Optional.of(new HeapTooSmall(node, bytes));
         }
         return Optional.empty();
     }

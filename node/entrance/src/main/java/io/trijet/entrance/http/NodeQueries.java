@@ -16,6 +16,7 @@ import io.trijet.cluster.retention.DeletionForecasts;
 import io.trijet.cluster.retention.RetentionAgreement;
 import io.trijet.controller.member.NodeListRejection;
 import io.trijet.controller.upgrade.UpgradeOutcome;
+import io.trijet.dispatch.access.Denial;
 import io.trijet.entrance.login.Person;
 import io.trijet.entrance.metrics.MessageLocator;
 import io.trijet.environment.NodeId;
@@ -282,7 +283,11 @@ public final class NodeQueries implements MessageLocator {
     /// Returns the reason why a user is denied the needed access, or empty if it is granted. `what` and `host` are
     /// used for logging.
     Optional<String> rejection(Credentials given, OperatorAccess needed, String what, String host) {
-        return requiredNode().access().rejection(given, needed, what, host);
+        return requiredNode()
+                .access()
+                .operators()
+                .rejection(given, needed, what, host)
+                .map(Denial::message);
     }
 
     /// Returns the reason why a logged-in person is denied the needed access, or empty if the person's roles grant
@@ -290,8 +295,9 @@ public final class NodeQueries implements MessageLocator {
     Optional<String> rejection(Person person, OperatorAccess needed, String what, String host) {
         return requiredNode()
                 .access()
+                .operators()
                 .rejection(person.name(), person.roles(), needed, what, host)
-                .map(why -> why + " " + person.explanation());
+                .map(why -> why.message() + " " + person.explanation());
     }
 
     /// Returns the names of the cluster's roles.
