@@ -10,6 +10,7 @@ import io.trijet.broker.request.RequestInbox;
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.cluster.config.BrokerLimits;
 import io.trijet.cluster.config.Limit;
+import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
@@ -430,6 +431,20 @@ class SingleNodeTest {
         assertThat(codes.subList(0, fitting)).containsOnly(0);
         assertThat(codes.getLast()).isEqualTo(ResponseCode.SYSTEM_BUSY);
         assertThat(cluster.node(0).count(BrokerMetric.REQUESTS_BUSY)).isOne();
+    }
+
+    @Test
+    void a_send_that_is_queued_for_a_closing_shard_is_given_back() {
+        var client = started();
+        client.sendMessage("T", "first");
+        var memory = cluster.node(0).machine.environment().memory();
+
+        cluster.node(0).broker().close();
+        client.sendMessage("T", 0, "second", MessageProperties.NONE);
+        cluster.pass(Duration.ofSeconds(1));
+
+        assertThat(client.isClosed).isTrue();
+        assertThat(memory.usedBytes(MemoryShare.REQUESTS)).isZero();
     }
 
     @Test

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.pop;
 
-import io.trijet.broker.pull.ColdBatch;
 import io.trijet.controller.group.SubscriptionGroups;
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
+import io.trijet.environment.Job;
 import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.Request;
@@ -21,10 +21,9 @@ import io.trijet.shard.state.StateChange.GroupDelivery;
 import io.trijet.shard.state.StateChange.GroupOffset;
 import io.trijet.storage.index.QueueEntry;
 import io.trijet.storage.index.QueueKey;
+import io.trijet.storage.record.CorruptRecordException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -80,7 +79,7 @@ final class DeadDeliveries {
     private final Set<GroupOffset> sentBack = new HashSet<>();
 
     private final ArrayDeque<Copy> queued = new ArrayDeque<>();
-    private boolean isStepDue;
+    private final Job copying;
     private long nextWarningNanos;
 
     DeadDeliveries(ShardContext context, PopParts parts, SubscriptionGroups groups, Consumer<GroupOffset> whenEnded) {
@@ -90,6 +89,7 @@ final class DeadDeliveries {
         unfinished = new UnfinishedDeliveries(parts.machine(), parts.queues(), context.meter());
         this.whenEnded = whenEnded;
         nextWarningNanos = context.clock().nanos();
+        copying = Job.inEach(parts.leadership()::termScope, "copying popped messages", ReadPriority.CLIENT, this::step);
     }
 
     /// Returns true if the delivery was the last attempt. A message gets one attempt plus the group's
@@ -128,48 +128,23 @@ final class DeadDeliveries {
     }
 
     private void scheduleStep() {
-        if (isStepDue || queued.isEmpty() || sentBack.size() - queued.size() >= context.tuned(MAX_IN_FLIGHT)) return;
-        isStepDue = true;
-        context.lane().yieldThen(this::step);
+        if (mayCopy() && !copying.isActive()) copying.wake();
     }
 
-    private void step() {
-        if (!parts.log().isOpen()) return;
+    private boolean mayCopy() {
+        return !queued.isEmpty() && sentBack.size() - queued.size() < context.tuned(MAX_IN_FLIGHT);
+    }
+
+    private Job.Next step() throws ColdReadException, IOException {
         // A busy leader would reject the whole queue, after reading each message.
-        if (!parts.pending().hasRoom(0)) {
-            context.after(BUSY_PAUSE_NANOS, this::step);
-            return;
-        }
+        if (!parts.pending().hasRoom(0)) return new Job.Next.At(context.clock().nanos() + BUSY_PAUSE_NANOS);
         var copy = queued.element();
-        Optional<QueueEntry> entry;
         boolean isDue = stillDue(copy).isPresent();
-        try {
-            entry = isDue ? findCached(copy.message) : Optional.empty();
-        } catch (ColdReadException cold) {
-            withNextQueued(cold).load(context.lane(), ReadPriority.CLIENT, this::step);
-            return;
-        }
-        isStepDue = false;
+        var entry = isDue ? findCached(copy) : Optional.<QueueEntry>empty();
         queued.remove();
         if (isDue) sendBack(copy, entry);
         else sentBack.remove(copy.message);
-        scheduleStep();
-    }
-
-    /// Adds the cold reads of the next queued messages to that of the first.
-    private ColdReadException withNextQueued(ColdReadException first) {
-        var reads = new ArrayList<>(List.of(first));
-        long leftBytes = context.tuned(StepBudget.BYTES);
-        var next = queued.stream().limit(context.tuned(MAX_LOADED)).skip(1).iterator();
-        while (next.hasNext() && leftBytes > 0) {
-            try {
-                leftBytes -=
-                        findCached(next.next().message).map(QueueEntry::size).orElse(0);
-            } catch (ColdReadException cold) {
-                reads.add(cold);
-            }
-        }
-        return ColdReadException.of(reads);
+        return mayCopy() ? Job.Next.MORE : Job.Next.DONE;
     }
 
     /// Returns the delivery of a queued message if it must still be copied. Meanwhile the message may have been
@@ -249,16 +224,26 @@ final class DeadDeliveries {
         whenEnded.accept(message);
     }
 
-    /// Returns the message's index entry, and throws unless its record is cached too. Copies that waited for the
-    /// disk after they were submitted would be stored in any order.
-    private Optional<QueueEntry> findCached(GroupOffset message) throws ColdReadException {
-        var queue = RetryQueues.stored(message.group(), message.queue());
+    /// Returns the first queued message's index entry, and throws unless its record is cached too. Copies that waited
+    /// for the disk after they were submitted would be stored in any order. The load also covers the next messages.
+    private Optional<QueueEntry> findCached(Copy first) throws ColdReadException, IOException {
+        return CachedReads.attemptAhead(
+                () -> find(first.message),
+                () -> queued.stream().limit(context.tuned(MAX_LOADED)).skip(1),
+                next -> find(next.message).map(QueueEntry::size).orElse(0));
+    }
+
+    private Optional<QueueEntry> find(GroupOffset message) throws IOException {
+        var entry = parts.queues().get(RetryQueues.stored(message.group(), message.queue()), message.queueOffset());
+        entry.ifPresent(this::touch);
+        return entry;
+    }
+
+    private void touch(QueueEntry entry) {
         try {
-            var entry = CachedReads.attempt(() -> parts.queues().get(queue, message.queueOffset()));
-            if (entry.isPresent()) ColdBatch.probe(parts.log(), entry.get());
-            return entry;
-        } catch (IOException e) {
-            throw new UncheckedIOException("consume queue " + queue, e);
+            parts.log().read(entry.record(), entry.position(), entry.size()).close();
+        } catch (CorruptRecordException _) {
+            // The send-back reports a message that is corrupt or archived.
         }
     }
 }

@@ -22,6 +22,7 @@ import java.io.UncheckedIOException;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// Reads the messages of a queue for pops, within a step's budget. Owned by the shard's lane.
 ///
@@ -73,8 +74,12 @@ final class PopReader {
         try {
             return queues.getCached(queue, from, count);
         } catch (IOException e) {
-            throw new UncheckedIOException("consume queue " + queue + " at " + from, e);
+            throw unreadable(queue, from, e);
         }
+    }
+
+    private static UncheckedIOException unreadable(QueueKey queue, long from, IOException why) {
+        return new UncheckedIOException("consume queue " + queue + " at " + from, why);
     }
 
     /// The state of one `read` call. Its methods return false to stop reading.
@@ -98,14 +103,15 @@ final class PopReader {
         }
 
         void run() {
-            try {
-                while (at < end && mayContinue()) {
-                    var entries = nextEntries(Delivery.MAX);
-                    // No entries: they are corrupt, or a new leader does not know yet that they are committed.
-                    if (entries.isEmpty() || !visitAll(entries)) return;
-                }
-            } catch (ColdReadException cold) {
-                stopAtCold(() -> load(List.of(at), ColdBatch.ofIndex(cold, tuning)));
+            var cold = ColdBatch.ofIndex(this::visitQueue, tuning);
+            if (cold.isPresent() && stopAtCold()) load(List.of(at), cold.get());
+        }
+
+        private void visitQueue() throws ColdReadException {
+            while (at < end && mayContinue()) {
+                var entries = nextEntries(Delivery.MAX);
+                // No entries: they are corrupt, or a new leader does not know yet that they are committed.
+                if (entries.isEmpty() || !visitAll(entries)) return;
             }
         }
 
@@ -119,41 +125,47 @@ final class PopReader {
 
         private boolean visitAll(List<QueueEntry> entries) {
             long firstOffset = at;
-            try {
-                for (int first = 0; first < entries.size(); ) {
-                    int next = first + 1;
-                    while (next < entries.size()
-                            && entries.get(next).record() == entries.get(first).record()) next++;
-                    if (!visitRecord(entries.subList(first, next))) return false;
-                    first = next;
-                }
-                return true;
-            } catch (ColdReadException cold) {
-                var unread = entries.subList((int) (at - firstOffset), entries.size());
-                stopAtCold(() -> loadWanted(cold, lookAhead(unread)));
-                return false;
+            var offsets = new ArrayList<Long>();
+            Supplier<List<QueueEntry>> toLoad = () -> stopAtCold()
+                    ? wanted(lookAhead(entries.subList((int) (at - firstOffset), entries.size())), offsets)
+                    : List.of();
+            var cold = ColdBatch.ofMessages(() -> visitRecords(entries), toLoad, log, tuning);
+            if (cold.isPresent()) load(offsets, cold.get());
+            return at == firstOffset + entries.size();
+        }
+
+        private void visitRecords(List<QueueEntry> entries) throws ColdReadException {
+            for (int first = 0; first < entries.size(); ) {
+                int next = first + 1;
+                while (next < entries.size()
+                        && entries.get(next).record() == entries.get(first).record()) next++;
+                if (!visitRecord(entries.subList(first, next))) return;
+                first = next;
             }
         }
 
-        private void stopAtCold(Runnable startLoad) {
+        /// Reports a cold read to the search, and returns true if this pop may start its load.
+        private boolean stopAtCold() {
             search.metCold();
             budget.spendItems(COLD_READ_ITEMS);
-            if (loads.mayStart(search.pop(), queue, at)) startLoad.run();
+            return loads.mayStart(search.pop(), queue, at);
         }
 
         /// Extends the `known` next entries if the index is cached, so that a selective filter loads in
         /// parallel too.
         private List<QueueEntry> lookAhead(List<QueueEntry> known) {
+            var more = new ArrayList<QueueEntry>();
+            int count = (int) Math.min(end - at, tuning.get(LOOK_AHEAD));
             try {
-                var more = nextEntries(tuning.get(LOOK_AHEAD));
-                return more.size() > known.size() ? more : known;
-            } catch (ColdReadException _) {
-                return known;
+                CachedReads.runsIfCached(() -> queues.addEntries(queue, at, count, more));
+            } catch (IOException e) {
+                throw unreadable(queue, at, e);
             }
+            return more.size() > known.size() ? more : known;
         }
 
-        private void loadWanted(ColdReadException cold, List<QueueEntry> entries) {
-            var offsets = new ArrayList<Long>();
+        /// Returns the next entries that the visitor wants, as many as one load covers, and adds their offsets.
+        private List<QueueEntry> wanted(List<QueueEntry> entries, List<Long> offsets) {
             var wanted = new ArrayList<QueueEntry>();
             for (int i = 0; i < entries.size() && wanted.size() < tuning.get(ColdBatch.MAX_RECORDS); i++) {
                 if (!visitor.wants(at + i, entries.get(i))) continue;
@@ -161,7 +173,7 @@ final class PopReader {
                 wanted.add(entries.get(i));
             }
             budget.spendItems(COLD_READ_ITEMS * (wanted.size() - 1));
-            load(offsets, ColdBatch.ofMessages(cold, wanted, log, tuning));
+            return wanted;
         }
 
         private void load(List<Long> offsets, ColdBatch batch) {

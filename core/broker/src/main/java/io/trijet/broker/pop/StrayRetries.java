@@ -4,7 +4,9 @@ package io.trijet.broker.pop;
 import io.trijet.cluster.config.Limit;
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
+import io.trijet.environment.Job;
 import io.trijet.environment.ReadPriority;
+import io.trijet.environment.Scope;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.ResponseCode;
@@ -29,7 +31,6 @@ import io.trijet.shard.state.StateMachine;
 import io.trijet.shard.timer.WaitingMessage;
 import io.trijet.storage.index.QueueKey;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -37,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.PrimitiveIterator;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
@@ -54,8 +56,7 @@ public final class StrayRetries implements Feature {
 
     /// One visit of a retry queue. It examines the `taken` offsets, which are deliveries already, then new
     /// messages below `end`, so that a growing queue cannot starve the others.
-    private record Scan(
-            String group, QueueKey queue, PrimitiveIterator.OfLong taken, long end, Inputs inputs, long term) {}
+    private record Scan(String group, QueueKey queue, PrimitiveIterator.OfLong taken, long end, Inputs inputs) {}
 
     /// The state on which it depends whether a retry queue's deliveries include strays.
     private record Inputs(QueueDeliveries deliveries, long topicsVersion) {}
@@ -71,6 +72,12 @@ public final class StrayRetries implements Feature {
     /// The deliveries that the last round has finished with. They are not read again unless something changes.
     private final Map<QueueKey, Inputs> examined = new HashMap<>();
 
+    private final Job scanning;
+    /// The scope of the current round, within that of its term; closed between rounds.
+    private Scope round;
+    /// The taken offset that the next step examines, because reading it was cold.
+    private OptionalLong unread = OptionalLong.empty();
+
     private long roundNanos;
 
     public StrayRetries(
@@ -82,21 +89,27 @@ public final class StrayRetries implements Feature {
         machine = parts.machine();
         offsets = new PopOffsets(parts);
         roundNanos = context.clock().nanos();
+        round = Scope.closedOn(context.lane());
+        scanning = Job.inEach(() -> round, "moving stray retries", ReadPriority.CLIENT, () -> {
+            step();
+            return Job.Next.DONE;
+        });
     }
 
     @Override
     public void everySecond() {
         long now = context.clock().nanos();
-        if (!scans.isEmpty() || now - roundNanos < ROUND_INTERVAL_NANOS) return;
+        if (round.isOpen() || now - roundNanos < ROUND_INTERVAL_NANOS) return;
         roundNanos = now;
+        round = Scope.on(parts.leadership().termScope());
+        round.whenClosed(scans::clear);
         if (isReady()) parts.memberships().groups().forEach(this::plan);
         examined.clear();
         proceed();
     }
 
     private boolean isReady() {
-        return parts.log().isOpen()
-                && parts.leadership().isHere()
+        return parts.leadership().isHere()
                 && parts.leadership().isTermSafe()
                 && parts.level().current() >= FeatureLevel.OWNERSHIP;
     }
@@ -112,13 +125,7 @@ public final class StrayRetries implements Feature {
             if (!missesStrays && inputs.deliveries.isEmpty()) continue;
             long end = missesStrays ? parts.queues().maxOffset(queue) : 0;
             var taken = inputs.equals(examined.get(queue)) ? LongStream.empty() : offsetsOf(inputs.deliveries);
-            scans.add(new Scan(
-                    group,
-                    queue,
-                    taken.iterator(),
-                    end,
-                    inputs,
-                    parts.leadership().term()));
+            scans.add(new Scan(group, queue, taken.iterator(), end, inputs));
         }
     }
 
@@ -152,8 +159,11 @@ public final class StrayRetries implements Feature {
         return Optional.empty();
     }
 
+    /// Schedules the next step, or ends the round. No step runs while a copy awaits its result.
     private void proceed() {
-        if (!scans.isEmpty()) context.lane().yieldThen(this::step);
+        unread = OptionalLong.empty();
+        if (scans.isEmpty()) round.close();
+        else scanning.wake();
     }
 
     private void endScan() {
@@ -161,10 +171,11 @@ public final class StrayRetries implements Feature {
         proceed();
     }
 
-    private void step() {
+    private void step() throws ColdReadException, IOException {
         var scan = scans.element();
-        if (!mayContinue(scan)) endScan();
-        else if (scan.taken.hasNext()) examine(scan, scan.taken.nextLong());
+        if (unread.isEmpty() && scan.taken.hasNext()) unread = OptionalLong.of(scan.taken.nextLong());
+        if (!mayContinue()) endScan();
+        else if (unread.isPresent()) examine(scan, unread.getAsLong());
         else {
             examined.put(scan.queue, scan.inputs);
             if (firstNew(scan) < scan.end) examine(scan, firstNew(scan));
@@ -172,10 +183,8 @@ public final class StrayRetries implements Feature {
         }
     }
 
-    private boolean mayContinue(Scan scan) {
-        return isReady()
-                && parts.leadership().term() == scan.term
-                && parts.pending().hasRoom(0);
+    private boolean mayContinue() {
+        return isReady() && parts.pending().hasRoom(0);
     }
 
     private long firstNew(Scan scan) {
@@ -183,26 +192,18 @@ public final class StrayRetries implements Feature {
                 offsets.next(scan.group, scan.queue).orElse(0), parts.queues().minOffset(scan.queue));
     }
 
-    private void examine(Scan scan, long queueOffset) {
-        try {
-            if (!mayContinue(scan) || readsRetries(scan.group)) endScan();
-            else if (queueOffset < parts.queues().minOffset(scan.queue)) proceed();
-            else read(scan.queue, queueOffset).ifPresentOrElse(message -> handle(scan, message), this::endScan);
-        } catch (ColdReadException cold) {
-            cold.load(context.lane(), ReadPriority.CLIENT, () -> examine(scan, queueOffset));
-        }
+    private void examine(Scan scan, long queueOffset) throws ColdReadException, IOException {
+        if (readsRetries(scan.group)) endScan();
+        else if (queueOffset < parts.queues().minOffset(scan.queue)) proceed();
+        else read(scan.queue, queueOffset).ifPresentOrElse(message -> handle(scan, message), this::endScan);
     }
 
     /// Returns empty at the end of the queue, and if the message is corrupt or still in the archive.
-    private Optional<StoredMessage> read(QueueKey queue, long queueOffset) throws ColdReadException {
-        try {
-            return CachedReads.attempt(() -> parts.queues()
-                    .get(queue, queueOffset)
-                    .flatMap(entry -> finder.bytesAt(entry.record(), entry.position()))
-                    .map(bytes -> MessageCodec.decode(bytes, 0)));
-        } catch (IOException e) {
-            throw new UncheckedIOException("consume queue " + queue, e);
-        }
+    private Optional<StoredMessage> read(QueueKey queue, long queueOffset) throws ColdReadException, IOException {
+        return CachedReads.attempt(() -> parts.queues()
+                .get(queue, queueOffset)
+                .flatMap(entry -> finder.bytesAt(entry.record(), entry.position()))
+                .map(bytes -> MessageCodec.decode(bytes, 0)));
     }
 
     private void handle(Scan scan, StoredMessage message) {
@@ -215,9 +216,7 @@ public final class StrayRetries implements Feature {
                 .filter(topic -> !topic.equals(scan.queue.topic()))
                 .flatMap(this::destination);
         if (shard.isEmpty() || !isUntried(scan, message)) proceed();
-        else
-            parts.router()
-                    .submit(copyOf(message), shard.get(), context.lane(), result -> copied(scan, message, result));
+        else parts.router().submit(copyOf(message), shard.get(), round, result -> copied(scan, message, result));
     }
 
     /// Turns a new message into a delivery, as `RetryIntake` does. Returns false if a limit forbids that, or if the
@@ -274,7 +273,7 @@ public final class StrayRetries implements Feature {
             else endScan();
             return;
         }
-        boolean isEnded = mayContinue(scan)
+        boolean isEnded = mayContinue()
                 && isUntried(scan, message)
                 && machine.propose(new StateChange.Acknowledged(List.of(original)), AppendListener.NOBODY);
         if (isEnded) proceed();

@@ -3,8 +3,9 @@ package io.trijet.broker.pull;
 
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
-import io.trijet.environment.Lane;
+import io.trijet.environment.Job;
 import io.trijet.environment.ReadPriority;
+import io.trijet.environment.Scope;
 import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
 import io.trijet.storage.Log;
@@ -12,8 +13,13 @@ import io.trijet.storage.index.QueueEntry;
 import io.trijet.storage.record.CorruptRecordException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /// The cold reads that a consumer needs next, which are loaded in parallel. `readAheadBytes` follow the last of them.
+///
+/// A consumer does not repeat its reads as a `Job` does. It uses what it has read before a cold one, and its load
+/// waits for its turn in `ConsumerLoads`.
 public record ColdBatch(List<ColdReadException> reads, long readAheadBytes) {
     /// The maximum number of records in a batch.
     public static final Tunable MAX_RECORDS = new Tunable("ColdBatch.MAX_RECORDS", 64, 1);
@@ -27,14 +33,35 @@ public record ColdBatch(List<ColdReadException> reads, long readAheadBytes) {
     /// The mean gap between records up to which reading the gaps too is cheaper than one read per record.
     private static final long DENSE_GAP_BYTES = 16 << 10;
 
-    /// Returns the batch for a cold read of a consume queue.
-    public static ColdBatch ofIndex(ColdReadException cold, Tuning tuning) {
-        return new ColdBatch(List.of(cold), tuning.get(INDEX_READ_AHEAD_BYTES));
+    /// A consumer's reads, which keep their progress when a cold one ends them.
+    public interface Reads<E extends Exception> {
+        void run() throws ColdReadException, E;
     }
 
-    /// Returns the batch for some messages of one queue, given in order. Reading the first of them has thrown
-    /// `cold`; the others are probed here.
-    public static ColdBatch ofMessages(ColdReadException cold, List<QueueEntry> messages, Log log, Tuning tuning) {
+    /// Runs reads of a consume queue. If they end at a cold entry, returns the batch for it.
+    public static <E extends Exception> Optional<ColdBatch> ofIndex(Reads<E> reads, Tuning tuning) throws E {
+        return missOf(reads).map(cold -> new ColdBatch(List.of(cold), tuning.get(INDEX_READ_AHEAD_BYTES)));
+    }
+
+    /// Runs reads of one queue's messages. If they end at a cold one, returns the batch for the messages that are
+    /// still `wanted`, unless there are none. Those begin with the cold one, and the others are probed here.
+    public static <E extends Exception> Optional<ColdBatch> ofMessages(
+            Reads<E> reads, Supplier<List<QueueEntry>> wanted, Log log, Tuning tuning) throws E {
+        var cold = missOf(reads);
+        var messages = cold.isEmpty() ? List.<QueueEntry>of() : wanted.get();
+        return messages.isEmpty() ? Optional.empty() : Optional.of(of(cold.orElseThrow(), messages, log, tuning));
+    }
+
+    private static <E extends Exception> Optional<ColdReadException> missOf(Reads<E> reads) throws E {
+        try {
+            reads.run();
+            return Optional.empty();
+        } catch (ColdReadException cold) {
+            return Optional.of(cold);
+        }
+    }
+
+    private static ColdBatch of(ColdReadException cold, List<QueueEntry> messages, Log log, Tuning tuning) {
         var reads = new ArrayList<>(List.of(cold));
         var first = messages.getFirst();
         var last = first;
@@ -44,11 +71,7 @@ public record ColdBatch(List<ColdReadException> reads, long readAheadBytes) {
             if (message.record() != last.record()) {
                 bytes += bytesThrough(last);
                 boolean isFull = recordCount == tuning.get(MAX_RECORDS) || bytes >= tuning.get(MAX_BYTES);
-                try {
-                    if (isFull || !probe(log, message)) break;
-                } catch (ColdReadException next) {
-                    reads.add(next);
-                }
+                if (isFull || !probe(log, message, reads)) break;
                 recordCount++;
             }
             last = message;
@@ -63,10 +86,13 @@ public record ColdBatch(List<ColdReadException> reads, long readAheadBytes) {
         return message.position() + message.size() - message.record();
     }
 
-    /// Throws if the message is cold. Returns false if it is corrupt or archived, which is left to its actual
-    /// reader.
-    public static boolean probe(Log log, QueueEntry message) throws ColdReadException {
-        try (var _ = CachedReads.attempt(() -> log.read(message.record(), message.position(), message.size()))) {
+    /// Adds the message's read to `reads` if it is cold. Returns false if it is corrupt or archived, which is left to
+    /// its actual reader.
+    private static boolean probe(Log log, QueueEntry message, List<ColdReadException> reads) {
+        try {
+            missOf(() -> CachedReads.attempt(() -> log.read(message.record(), message.position(), message.size()))
+                            .close())
+                    .ifPresent(reads::add);
             return true;
         } catch (CorruptRecordException _) {
             return false;
@@ -81,12 +107,29 @@ public record ColdBatch(List<ColdReadException> reads, long readAheadBytes) {
         return isKept ? bytes : 0;
     }
 
-    void load(Lane lane, Runnable whenLoaded) {
+    /// Loads the batch, and then runs `whenLoaded` unless the scope has closed.
+    void load(Scope scope, Runnable whenLoaded) {
         int[] left = {reads.size()};
         Runnable countDown = () -> {
             if (--left[0] == 0) whenLoaded.run();
         };
-        for (var read : reads.subList(0, reads.size() - 1)) read.load(lane, ReadPriority.CLIENT, countDown);
-        reads.getLast().load(lane, ReadPriority.CLIENT, readAheadBytes, countDown);
+        for (var read : reads.subList(0, reads.size() - 1))
+            loading(scope, read, countDown).run();
+        loading(scope, reads.getLast(), countDown)
+                .readingAhead(() -> readAheadBytes)
+                .run();
+    }
+
+    /// Returns a job whose first step meets the cold read, and whose second one runs `then`.
+    private static Job loading(Scope scope, ColdReadException read, Runnable then) {
+        boolean[] isLoaded = {false};
+        return Job.in(scope, "loading a consumer's messages", ReadPriority.CLIENT, () -> {
+            if (!isLoaded[0]) {
+                isLoaded[0] = true;
+                throw read;
+            }
+            then.run();
+            return Job.Next.DONE;
+        });
     }
 }

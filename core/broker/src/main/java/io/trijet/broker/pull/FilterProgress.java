@@ -3,9 +3,10 @@ package io.trijet.broker.pull;
 
 import io.trijet.broker.filter.SqlFilter;
 import io.trijet.broker.group.UnowedLog;
-import io.trijet.environment.ColdReadException;
+import io.trijet.environment.Job;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryHolder;
+import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.PullSysFlag;
 import io.trijet.protocol.body.Subscription;
@@ -20,7 +21,6 @@ import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Logs how far the filter of a lite pull consumer has passed beyond its committed offset. Owned by the shard's lane.
@@ -68,7 +68,7 @@ final class FilterProgress {
     /// The queues that this round has yet to visit.
     private final ArrayDeque<Key> due = new ArrayDeque<>();
 
-    private boolean isRunning;
+    private final Job visiting;
     private int idleSeconds;
 
     FilterProgress(ShardContext context, Log messages, PullableQueues queues, UnowedLog log, DropRecorder drops) {
@@ -78,6 +78,8 @@ final class FilterProgress {
         this.drops = drops;
         filtered = new FilteredMessages(messages, queues, context.tuning());
         memory = context.account(MemoryHolder.CONSUMER_NOTES);
+        visiting = Job.in(context.lane(), "logging the progress of filters", ReadPriority.CLIENT, this::step);
+        context.lane().whenClosed(this::forget);
     }
 
     /// Notes that nothing matches from the pull's offset up to `scanFrom`.
@@ -140,22 +142,21 @@ final class FilterProgress {
     }
 
     void everySecond() {
-        if (isRunning || readers.isEmpty() || ++idleSeconds < SECONDS_BETWEEN_ROUNDS) return;
+        if (visiting.isActive() || readers.isEmpty() || ++idleSeconds < SECONDS_BETWEEN_ROUNDS) return;
         idleSeconds = 0;
         due.addAll(readers.keySet());
-        step();
+        visiting.run();
     }
 
     /// Visits one queue. A visit that has to go on puts its queue last.
-    private void step() {
+    private Job.Next step() {
         var key = due.poll();
         var reader = key == null ? null : readers.get(key);
         if (key != null && reader != null) {
             if (context.clock().nanos() - reader.pulledNanos > KEPT_NANOS) remove(key);
             else if (log.mayAppend()) visit(key, reader);
         }
-        isRunning = !due.isEmpty();
-        if (isRunning) context.lane().yieldThen(this::step);
+        return due.isEmpty() ? Job.Next.DONE : Job.Next.MORE;
     }
 
     private void visit(Key key, Reader reader) {
@@ -180,14 +181,12 @@ final class FilterProgress {
     private long scan(Key key, Reader reader, long from, long pulledEnd) {
         long limit = Math.min(reader.from, pulledEnd);
         var scan = new PullScan(from, reader.wanted.subscription(), new PullScan.Room(1, 1));
-        Optional<ColdBatch> cold = Optional.empty();
-        try {
-            var filter = reader.wanted.filter();
-            if (filter.isPresent()) cold = filtered.scanStep(key.queue, filter.get(), limit, scan);
-            else scan.examine(queues.entries(key.queue, from, limit, context.tuned(STEP_ENTRIES)));
-        } catch (ColdReadException e) {
-            cold = Optional.of(ColdBatch.ofIndex(e, context.tuning()));
-        }
+        var filter = reader.wanted.filter();
+        var cold = filter.isPresent()
+                ? filtered.scanStep(key.queue, filter.get(), limit, scan)
+                : ColdBatch.ofIndex(
+                        () -> scan.examine(queues.entries(key.queue, from, limit, context.tuned(STEP_ENTRIES))),
+                        context.tuning());
         cold.ifPresent(batch -> batch.load(context.lane(), () -> {}));
         long end = scan.firstMatch();
         if (end >= limit) return pulledEnd;

@@ -12,8 +12,10 @@ import io.trijet.storage.index.QueueEntry;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordReader;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Reads a queue's messages from the log for an SQL filter, in short steps, because their properties are not
 /// indexed. Owned by the shard's lane.
@@ -38,27 +40,29 @@ final class FilteredMessages {
         this.queues = queues;
     }
 
-    /// Runs one step of the scan, starting at `scan.nextOffset()`. The step ends at a cold message; if none has
-    /// matched before it, the result is what must be loaded. Throws if the consume queue is cold.
-    Optional<ColdBatch> scanStep(QueueKey queue, SqlFilter filter, long visible, PullScan scan)
-            throws ColdReadException {
+    /// Runs one step of the scan, starting at `scan.nextOffset()`. The step ends at a cold message or index entry; if
+    /// none has matched before it, the result is what must be loaded.
+    Optional<ColdBatch> scanStep(QueueKey queue, SqlFilter filter, long visible, PullScan scan) {
         // The first step with a match ends the pull, so a pull for more than the default needs a longer one.
         int count = stepMessages + Math.max(0, scan.maxMessages() - PullSizes.DEFAULT_MESSAGES);
-        var entries = queues.entries(queue, scan.nextOffset(), visible, count);
+        long first = scan.nextOffset();
+        var entries = new ArrayList<QueueEntry>();
+        Supplier<List<QueueEntry>> unread = () -> scan.chosen().isEmpty()
+                ? entries.subList((int) (scan.nextOffset() - first), entries.size())
+                : List.of();
+        return ColdBatch.ofIndex(() -> entries.addAll(queues.entries(queue, first, visible, count)), tuning)
+                .or(() -> ColdBatch.ofMessages(() -> scanRecords(entries, filter, scan), unread, log, tuning));
+    }
+
+    private void scanRecords(List<QueueEntry> entries, SqlFilter filter, PullScan scan) throws ColdReadException {
         long left = stepBytes;
         for (int from = 0; from < entries.size() && left > 0 && !scan.isFull(); ) {
             int to = from + 1;
             while (to < entries.size()
                     && entries.get(to).record() == entries.get(from).record()) to++;
-            try {
-                left -= scanRecord(entries.subList(from, to), filter, scan);
-            } catch (ColdReadException cold) {
-                if (!scan.chosen().isEmpty()) break;
-                return Optional.of(ColdBatch.ofMessages(cold, entries.subList(from, entries.size()), log, tuning));
-            }
+            left -= scanRecord(entries.subList(from, to), filter, scan);
             from = to;
         }
-        return Optional.empty();
     }
 
     /// Applies the filter to the messages of one record, and returns the number of bytes processed. An unreadable

@@ -129,14 +129,12 @@ final class PullAnswers {
     private Found readAndAnswer(PendingPull pulling, PullScan scan, List<LogView> views, long begunNanos) {
         var stretches = scan.stretches();
         try {
-            CachedReads.attemptStep(() -> {
-                for (var each : stretches) {
-                    if (!views.isEmpty() && scan.picksFromBatches() && clock.nanos() - begunNanos > STEP_NANOS) break;
-                    views.add(log.read(each.record(), each.position(), each.length()));
-                }
-            });
-        } catch (ColdReadException cold) {
-            if (views.isEmpty()) return new Found.Cold(ColdBatch.ofMessages(cold, scan.chosen(), log, tuning));
+            var cold = ColdBatch.<CorruptRecordException>ofMessages(
+                    () -> CachedReads.attemptSome(views, _ -> read(scan, stretches, views, begunNanos)),
+                    scan::chosen,
+                    log,
+                    tuning);
+            if (cold.isPresent()) return new Found.Cold(cold.get());
         } catch (ArchivedRecordException e) {
             if (views.isEmpty()) return new Found.Archived(e);
         } catch (CorruptRecordException _) {
@@ -151,6 +149,14 @@ final class PullAnswers {
                     .sum());
         answer(pulling, scan, views, begunNanos);
         return new Found.Answered();
+    }
+
+    private void read(PullScan scan, List<PullScan.Stretch> stretches, List<LogView> views, long begunNanos)
+            throws CorruptRecordException {
+        for (var each : stretches) {
+            if (!views.isEmpty() && scan.picksFromBatches() && clock.nanos() - begunNanos > STEP_NANOS) break;
+            views.add(log.read(each.record(), each.position(), each.length()));
+        }
     }
 
     /// Returns the cumulative cost, in bytes, of the messages and index entries that pulls have read.
@@ -224,16 +230,13 @@ final class PullAnswers {
     private Optional<ColdBatch> scan(PendingPull pulling, PullScan scan) {
         long visible = queues.range(pulling.queue).visible();
         var filter = pulling.rules.filter();
-        try {
-            if (filter.isPresent()) return filtered.scanStep(pulling.queue, filter.get(), visible, scan);
-            scanTags(pulling, visible, scan);
-            return Optional.empty();
-        } catch (ColdReadException cold) {
-            return Optional.of(ColdBatch.ofIndex(cold, tuning));
-        }
+        return filter.isPresent()
+                ? filtered.scanStep(pulling.queue, filter.get(), visible, scan)
+                : ColdBatch.ofIndex(() -> scanTags(pulling, visible, scan), tuning);
     }
 
-    /// Reads as many index entries as the response can hold, and doubles that number while too few match.
+    /// Reads as many index entries as the response can hold, and doubles that number while too few match and the
+    /// memory budget has room.
     private void scanTags(PendingPull pulling, long visible, PullScan scan) throws ColdReadException {
         int left = maxScanned;
         int batchSize = scan.maxMessages();
@@ -243,7 +246,9 @@ final class PullAnswers {
             scan.examine(entries);
             left -= entries.size();
             workBytes += (long) ENTRY_WORK_BYTES * entries.size();
-            batchSize = Math.min(2 * batchSize, lookCeiling);
+            int larger = Math.min(2 * batchSize, lookCeiling);
+            boolean hasMore = !scan.isFull() && scan.nextOffset() < visible;
+            if (hasMore && (larger <= batchSize || sizes.reserveEntries(larger - batchSize))) batchSize = larger;
         }
     }
 

@@ -9,7 +9,6 @@ import io.trijet.cluster.config.Limit;
 import io.trijet.controller.group.SubscriptionGroups;
 import io.trijet.dispatch.client.SharedMemberships;
 import io.trijet.environment.Clock;
-import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Tuning;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.replication.Replication;
@@ -129,11 +128,8 @@ final class PullServer {
     }
 
     private void serveAtOffset(PendingPull pulling, boolean first) {
-        try {
-            serveAtOffset(pulling, validation.verdict(pulling), first);
-        } catch (ColdReadException cold) {
-            load(pulling, ColdBatch.ofIndex(cold, tuning), first);
-        }
+        var cold = ColdBatch.ofIndex(() -> serveAtOffset(pulling, validation.verdict(pulling), first), tuning);
+        if (cold.isPresent()) load(pulling, cold.get(), first);
     }
 
     private void serveAtOffset(PendingPull pulling, OffsetRule.Verdict verdict, boolean first) {

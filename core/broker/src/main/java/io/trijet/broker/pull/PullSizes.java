@@ -14,6 +14,8 @@ import io.trijet.shard.ShardContext;
 final class PullSizes {
     static final int DEFAULT_MESSAGES = (int) Limit.MAX_PULL_MESSAGES.standard();
     private static final int DEFAULT_BYTES = (int) Limit.MAX_PULL_BYTES.standard();
+    /// The heap size of an index entry in a list.
+    private static final int ENTRY_BYTES = 56;
 
     private final ShardContext context;
     private final MemoryAccount building;
@@ -34,6 +36,15 @@ final class PullSizes {
             building.set(bytes - DEFAULT_BYTES);
         }
         return new PullScan.Room(messages, bytes);
+    }
+
+    /// Reserves memory for `count` more index entries of a scan until `release` is called. Returns false if there
+    /// is no room.
+    boolean reserveEntries(int count) {
+        long bytes = (long) ENTRY_BYTES * count;
+        boolean hasRoom = building.admits(bytes);
+        if (hasRoom) building.reserve(bytes);
+        return hasRoom;
     }
 
     void release() {

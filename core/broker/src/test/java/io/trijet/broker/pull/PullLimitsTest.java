@@ -10,18 +10,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ClientLine;
 import io.trijet.broker.ConsumerWorld;
+import io.trijet.environment.Address;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
+import io.trijet.protocol.HeaderEncoding;
+import io.trijet.protocol.Limits;
 import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.Subscription;
+import io.trijet.protocol.name.Language;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.ReplicationMode;
+import io.trijet.shard.request.InternalConnection;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -111,6 +118,43 @@ final class PullLimitsTest {
         assertThat(cut.code()).isEqualTo(ResponseCode.PULL_RETRY_IMMEDIATELY);
         assertThat(number(cut, "nextBeginOffset")).isEqualTo(16_384);
         assertThat(bodies(pullAll(16_384, "a"))).containsExactly("wanted");
+    }
+
+    /// Returns the memory for requests that is in use while a pull for the tag `a` gets its one message.
+    private long usedByScan() {
+        var fields = pull("g", "T", 0, 0, 4, 0, "a", 1);
+        var frame = new Frame(
+                HeaderEncoding.ROCKETMQ,
+                RequestCode.PULL_MESSAGE,
+                Language.JAVA,
+                0,
+                0,
+                0,
+                null,
+                fields,
+                Response.NO_BODY);
+        var used = new ArrayList<Long>();
+        var client = new InternalConnection(new Address("10.0.1.1", 1), Limits.DEFAULT, answer -> {
+            if (bodies(answer.orElseThrow()).equals(List.of("wanted")))
+                used.add(memory.usedBytes(MemoryShare.REQUESTS));
+        });
+        leader.lane().post(() -> leader.broker().handle(frame, client));
+        world.settle();
+        return used.getFirst();
+    }
+
+    @Test
+    void a_scan_for_a_tag_is_charged_and_takes_smaller_batches_at_the_budget() {
+        for (int i = 0; i < 4; i++) sendBatch(1024);
+        world.send("T", 0, "wanted", "TAGS\u0001a\u0002");
+        world.settle();
+
+        assertThat(usedByScan()).isGreaterThan(100_000);
+        assertThat(memory.usedBytes(MemoryShare.REQUESTS)).isZero();
+
+        var producers = memory.open(MemoryHolder.HTTP_RESPONSES);
+        producers.set(memory.limitBytes(MemoryShare.REQUESTS));
+        assertThat(usedByScan()).isEqualTo(producers.heldBytes());
     }
 
     @Test
