@@ -9,7 +9,6 @@ import io.trijet.protocol.body.BatchAck;
 import io.trijet.protocol.message.ReceiptHandle;
 import io.trijet.protocol.text.InvalidValue;
 import io.trijet.replication.FeatureLevel;
-import io.trijet.replication.LevelTooLow;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.append.Write;
@@ -53,8 +52,10 @@ final class Handovers {
     /// Rejects a pop that asks for an offer before this node has the feature level, and returns true if so. The
     /// sender's node has learned of that level a moment earlier, and retries.
     boolean rejectsOffer(Exchange exchange) {
-        var tooEarly = parts.level().rejection(FeatureLevel.OFFERS, "offers").map(LevelTooLow::message);
-        return exchange.rejectIfPresent(ResponseCode.SERVICE_NOT_AVAILABLE, tooEarly);
+        var tooEarly = parts.level()
+                .rejection(FeatureLevel.OFFERS, "offers")
+                .map(level -> Response.reject(ResponseCode.SERVICE_NOT_AVAILABLE, level.message()));
+        return exchange.rejectIfPresent(tooEarly);
     }
 
     /// Called before a pop's deliveries are proposed. Returns the task that takes them back, which also runs if a

@@ -13,7 +13,6 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.Subscription;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.Leadership;
-import io.trijet.replication.LevelTooLow;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.Write;
 import io.trijet.shard.feature.Feature;
@@ -114,9 +113,10 @@ public final class PopHandler implements Feature {
     }
 
     private void pop(Request.Pop request, Exchange exchange, boolean onlyReports) {
-        var tooEarly =
-                parts.level().rejection(FeatureLevel.POP, "POP consumers").map(LevelTooLow::message);
-        if (exchange.rejectIfPresent(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly)) return;
+        var tooEarly = parts.level()
+                .rejection(FeatureLevel.POP, "POP consumers")
+                .map(level -> Response.reject(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, level.message()));
+        if (exchange.rejectIfPresent(tooEarly)) return;
         if (request.isOffer() && handovers.rejectsOffer(exchange)) return;
         var topic = parts.topics().find(request.topic());
         var group = groups.find(request.group());

@@ -41,8 +41,8 @@ import java.util.function.BiConsumer;
 /// Owned by the shard's lane. Serves on the leader and on followers, strictly below the node's safe end, which is what
 /// the consume queues hold. A waiting pull is re-evaluated when a message arrives in its queue, in the same pass in
 /// which the message was committed. It keeps waiting if no new message matches; it stops waiting if its group's
-/// subscription has changed or its read permission was revoked. A pull whose messages are cold is
-/// re-evaluated in the same way once they are loaded.
+/// subscription has changed or its read permission was revoked. A pull whose messages are cold is re-evaluated in the
+/// same way once they are loaded.
 public final class PullHandler implements Feature {
     /// The shard components used to read messages.
     public record Messages(

@@ -7,7 +7,6 @@ import io.trijet.protocol.RemovalRequest;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.replication.FeatureLevel;
-import io.trijet.replication.LevelTooLow;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.account.ConsumedTopics;
 import io.trijet.shard.account.DropRecorder;
@@ -61,8 +60,8 @@ public final class TopicRemoval implements Feature {
         var topic = request.topic();
         var tooEarly = parts.level
                 .rejection(FeatureLevel.OWED_TOPICS, "removals of a topic from a group")
-                .map(LevelTooLow::message);
-        if (exchange.rejectIfPresent(ResponseCode.INVALID_PARAMETER, tooEarly)) return true;
+                .map(level -> Response.reject(ResponseCode.INVALID_PARAMETER, level.message()));
+        if (exchange.rejectIfPresent(tooEarly)) return true;
         if (ConsumedTopics.isOwn(group, topic))
             exchange.reject(
                     ResponseCode.INVALID_PARAMETER,

@@ -12,7 +12,6 @@ import io.trijet.protocol.TransactionRequest.ListTransactions;
 import io.trijet.protocol.message.StoredMessage;
 import io.trijet.protocol.text.PlainLine;
 import io.trijet.replication.FeatureLevel;
-import io.trijet.replication.LevelTooLow;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendOutcome;
 import io.trijet.shard.append.Write;
@@ -54,8 +53,8 @@ record TransactionAdministration(
     private void whenCertain(Exchange exchange, RequestSteps.Step step) {
         var tooEarly = parts.level()
                 .rejection(FeatureLevel.ACCOUNTS, "commands for transactions")
-                .map(LevelTooLow::message);
-        if (exchange.rejectIfPresent(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly)) return;
+                .map(level -> Response.reject(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, level.message()));
+        if (exchange.rejectIfPresent(tooEarly)) return;
 
         Runnable notLeader = () -> exchange.answer(parts.leadership().notLeader());
         Runnable next = () -> {

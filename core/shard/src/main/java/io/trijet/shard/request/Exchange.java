@@ -8,9 +8,7 @@ import io.trijet.environment.Scope;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.Response;
-import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.Result;
-import io.trijet.shard.append.AppendOutcome;
 import io.trijet.storage.Log.LogView;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
@@ -259,12 +257,6 @@ public final class Exchange {
         return rejection.isPresent();
     }
 
-    /// Rejects the request if `fault` holds an error message. Returns true if it was rejected.
-    public boolean rejectIfPresent(int responseCode, Optional<String> fault) {
-        fault.ifPresent(why -> reject(responseCode, why));
-        return fault.isPresent();
-    }
-
     /// Ends a request whose outcome is unknown by closing the connection, so that the client retries elsewhere.
     public void abandon(String why) {
         if (markAnswered() && !request.isOneWay()) connection().close(why);
@@ -281,27 +273,6 @@ public final class Exchange {
     public void reroute(MemorySegment body) {
         if (markAnswered()) room.resubmit(request.withBody(body));
         complete();
-    }
-
-    /// Completes a request for which it is enough that the write is stored on this node. Runs `answer` to send the
-    /// response, even if the write is not committed yet. If leadership was lost and the outcome is unknown, closes
-    /// the connection instead, giving `whenLost` as the reason.
-    public void endStored(AppendOutcome outcome, String whenLost, Runnable answer) {
-        switch (outcome) {
-            case SAFE, NO_REPLICA, REPLICA_TIMEOUT, FLUSH_TIMEOUT -> guard(answer);
-            case UNKNOWN -> abandon(whenLost);
-        }
-    }
-
-    /// Completes a request whose success the next leader must not undo. Like `endStored`, but responds with an
-    /// error unless the write is committed.
-    public void endCommitted(AppendOutcome outcome, String whenLost, Runnable answer) {
-        endStored(outcome, whenLost, outcome == AppendOutcome.SAFE ? answer : this::rejectUncommitted);
-    }
-
-    /// Sends the error for a write that this node has stored, and that may or may not be committed later.
-    public void rejectUncommitted() {
-        reject(ResponseCode.SERVICE_NOT_AVAILABLE, "stored on this node, but not yet fsynced or replicated; try again");
     }
 
     /// Ends the exchange of a request that has not been handled, and returns that request to be routed.

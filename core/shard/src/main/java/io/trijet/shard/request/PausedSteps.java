@@ -33,11 +33,11 @@ final class PausedSteps {
     }
 
     RequestSteps ofClient(Exchange exchange) {
-        return new RequestSteps(context, context.lane(), new ClientRequest(exchange));
+        return new RequestSteps(context, new ClientRequest(exchange));
     }
 
     RequestSteps ofQuery(Executor guard, Runnable whenRejected) {
-        return new RequestSteps(context, context.lane(), new Query(guard, whenRejected));
+        return new RequestSteps(context, new Query(guard, whenRejected));
     }
 
     private Optional<Response> acquire(long bytes) {

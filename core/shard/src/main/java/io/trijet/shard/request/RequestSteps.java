@@ -5,17 +5,13 @@ import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Job;
 import io.trijet.environment.ReadPriority;
-import io.trijet.environment.Scope;
 import io.trijet.environment.Tunable;
 import io.trijet.shard.ShardContext;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Queue;
-import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -53,36 +49,15 @@ public final class RequestSteps {
     }
 
     private final ShardContext context;
-    private final Scope scope;
     private final Owner owner;
     private @Nullable Consumer<IOException> whenUnreadable;
     private ReadPriority priority = ReadPriority.CLIENT;
     private long readAheadBytes;
     private LongSupplier retainedBytes = () -> 0;
 
-    RequestSteps(ShardContext context, Scope scope, Owner owner) {
-        this.scope = scope;
+    RequestSteps(ShardContext context, Owner owner) {
         this.context = context;
         this.owner = owner;
-    }
-
-    /// Returns the steps of work for which no client waits. Later steps run on `guard`, for as long as `isOpen`
-    /// holds.
-    public static RequestSteps inBackground(ShardContext context, BooleanSupplier isOpen, Executor guard) {
-        var owner = new Owner() {
-            @Override
-            public boolean pause(long retainedBytes) {
-                return true;
-            }
-
-            @Override
-            public void resume(long retainedBytes, Runnable next) {
-                if (isOpen.getAsBoolean()) guard.execute(next);
-            }
-        };
-        var steps = new RequestSteps(context, context.lane(), owner);
-        steps.priority = ReadPriority.BACKGROUND;
-        return steps;
     }
 
     /// Declares the heap size of the partial results, which is charged to the memory budget during each wait.
@@ -109,15 +84,6 @@ public final class RequestSteps {
         job(once(step)).run();
     }
 
-    /// Runs `step` once the data is loaded.
-    public void load(ColdReadException cold, Step step) {
-        startWith(
-                () -> {
-                    throw cold;
-                },
-                step);
-    }
-
     /// Runs `step` after the lane's other work.
     public void yieldThen(Step step) {
         job(once(step)).wake();
@@ -125,12 +91,11 @@ public final class RequestSteps {
 
     /// Runs `step` after a delay.
     public void after(long nanos, Step step) {
-        startWith(() -> new Job.Next.At(context.clock().nanos() + nanos), step);
-    }
-
-    private void startWith(Job.Step wait, Step step) {
-        var waits = new ArrayDeque<>(List.of(wait));
-        job(() -> (waits.isEmpty() ? once(step) : waits.remove()).run()).run();
+        long dueNanos = context.clock().nanos() + nanos;
+        job(() -> dueNanos - context.clock().nanos() > 0
+                        ? new Job.Next.At(dueNanos)
+                        : once(step).run())
+                .wake();
     }
 
     private static Job.Step once(Step step) {
@@ -141,26 +106,10 @@ public final class RequestSteps {
     }
 
     private Job job(Job.Step step) {
-        var job = Job.in(scope, "reading for a request", priority, step)
+        var job = Job.in(context.lane(), "reading for a request", priority, step)
                 .readingAhead(() -> readAheadBytes)
                 .waitingIn(new Pauses());
         return whenUnreadable == null ? job : job.whenUnreadable(whenUnreadable);
-    }
-
-    /// Reports the waits of one job to the owner, with the results that the request retains meanwhile.
-    private final class Pauses implements Job.Waits {
-        private long bytes;
-
-        @Override
-        public boolean pause() {
-            bytes = retainedBytes.getAsLong();
-            return owner.pause(bytes);
-        }
-
-        @Override
-        public void resume(Runnable next) {
-            owner.resume(bytes, next);
-        }
     }
 
     /// Attempts `read` until it succeeds, and passes its result to `then` in the same task.
@@ -205,5 +154,21 @@ public final class RequestSteps {
                     || context.clock().nanos() - begunNanos > STEP_NANOS) break;
         }
         if (!misses.isEmpty()) throw ColdReadException.of(misses);
+    }
+
+    /// Reports the waits of one job to the owner, with the results that the request retains meanwhile.
+    private final class Pauses implements Job.Waits {
+        private long bytes;
+
+        @Override
+        public boolean pause() {
+            bytes = retainedBytes.getAsLong();
+            return owner.pause(bytes);
+        }
+
+        @Override
+        public void resume(Runnable next) {
+            owner.resume(bytes, next);
+        }
     }
 }

@@ -14,12 +14,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// Requests that wait, in arrival order, until their owner takes them, their deadline passes or their connection
 /// closes. `K` is what they wait on, such as a queue for pulls, and `T` is the owner's state of one request.
 ///
 /// A request is charged through its `Exchange`, waits in one queue at most, and leaves it when it ends in any way.
-/// Every operation costs O(log n) for each request that it touches. Owned by the shard's lane.
+/// A one-way request outlasts its connection. Every operation costs O(log n) for each request that it touches.
+/// Owned by the shard's lane.
 public final class WaitQueue<K, T> {
     /// The maximum number of requests that expire before other tasks get a turn.
     public static final Tunable MAX_EXPIRED = new Tunable("WaitQueue.MAX_EXPIRED", 100, 1);
@@ -77,8 +79,7 @@ public final class WaitQueue<K, T> {
         entry.link(ringOf(byKey, key, entry), ringOf(byConnection, connection, entry));
         byDeadline.add(entry);
         exchange.entry = entry;
-        // The connection of a forwarded one-way request ends on arrival, which does not mean that its client has gone.
-        if (!(exchange.request().isForwarded() && exchange.request().isOneWay())) exchange.room.watch(connection);
+        if (endsWithSender(exchange.request())) exchange.room.watch(connection);
         alarm.atNanos(deadlineNanos);
         return Optional.empty();
     }
@@ -124,7 +125,17 @@ public final class WaitQueue<K, T> {
 
     void dropAllOf(Connection connection) {
         var ring = byConnection.get(connection);
-        while (ring != null && ring.count > 0) ring.first.exchange.drop();
+        if (ring == null) return;
+        var entries =
+                Stream.iterate(ring.first, entry -> entry.nextOfConnection).limit(ring.count);
+        for (var exchange : entries.map(entry -> entry.exchange).toList())
+            if (!exchange.isAnswered() && endsWithSender(exchange.request())) exchange.drop();
+    }
+
+    /// Returns false for a request that must take effect although its connection closes. A producer may exit right
+    /// after a one-way send, and the connection of a forwarded one ends on arrival.
+    private static boolean endsWithSender(ArrivedRequest request) {
+        return !request.isOneWay() || request.isPoll();
     }
 
     /// Expires a bounded number of requests. If more are due, the alarm fires again immediately.

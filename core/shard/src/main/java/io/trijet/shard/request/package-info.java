@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /// The contract between requests and their handlers. Start with `ArrivedRequest`, `RequestHandler` and `Exchange`,
-/// through which a handler responds. Depends on no particular handler.
+/// through which a handler waits and responds. `WaitingRoom` holds a shard's open requests. Depends on no particular
+/// handler.
 @NullMarked
 package io.trijet.shard.request;
 
