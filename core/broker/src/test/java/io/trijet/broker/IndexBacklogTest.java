@@ -7,6 +7,7 @@ import io.trijet.broker.node.IndexBacklog;
 import io.trijet.broker.node.ReplicaProbe;
 import io.trijet.cluster.config.NodeConfig;
 import io.trijet.environment.Tunable;
+import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.replication.Leadership;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// A replica has the whole log, but needs about 15 s to index it. Node 0 is the preferred leader.
 final class IndexBacklogTest {
+    private static final int FIRST_TABLE_BYTE = 44;
     private static final int BODY_BYTES = 1 << 10;
     private static final int RETAINED_BYTES = 5 << 20;
     private static final long READ_NANOS_PER_KIB = 2_500_000;
@@ -119,6 +121,27 @@ final class IndexBacklogTest {
                 .isEqualTo(ResponseCode.SUCCESS);
         assertThat(Duration.ofNanos(cluster.world.nanos() - killedNanos)).isLessThan(Duration.ofSeconds(4));
         assertThat(backlogBytes(behind)).isGreaterThan(SMALL_BACKLOG_BYTES);
+    }
+
+    @Test
+    void a_leader_that_rebuilds_a_damaged_index_passes_leadership_on() {
+        var node = cluster.node(0);
+        missMessages(node, 2 << 20);
+        node.machine.tuning(tunable -> size(tunable, IndexBacklog.MAX_BYTES.standard()));
+        node.start();
+        cluster.until(() -> node.broker().probe(TestCluster.SHARD).isPresent() && leads(node));
+        cluster.pass(Duration.ofSeconds(1));
+        var index = node.machine.disk().directory("group-0").directory("queues");
+        index.rot(index.names().getFirst(), FIRST_TABLE_BYTE, 1);
+        node.machine.stepTakes(Duration.ofMillis(20).toNanos());
+
+        new TestClient(cluster, node).send(RequestCode.PULL_MESSAGE, ConsumerWorld.pull("g", "T", 0, 0, 4, 0, "*", 1));
+        cluster.until(() -> !leads(node));
+
+        assertThat(backlogBytes(node)).isPositive();
+        assertThat(new TestClient(cluster, leader()).sendMessage("T", "next").code())
+                .isEqualTo(ResponseCode.SUCCESS);
+        assertLeadsOnlyOnceIndexed(node);
     }
 
     @Test

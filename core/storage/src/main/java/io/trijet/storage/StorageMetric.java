@@ -21,6 +21,7 @@ public enum StorageMetric implements Metric {
     FILLS_FAILED(Unit.COUNT, "Failed log preallocations."),
     MARK_SLOTS_IGNORED(Unit.COUNT, "Durable-mark slots with a bad checksum."),
     UNFINISHED_RESETS_REPEATED(Unit.COUNT, "Interrupted log resets completed at startup."),
+    INDEX_DAMAGE_FOUND(Unit.COUNT, "Corrupt queue or timer index files met by a read; repaired from the log."),
     INDEX_RUNS_DROPPED(Unit.COUNT, "Index files dropped after corruption; rebuilt from the log."),
     INDEX_RUNS_MERGED(Unit.COUNT, "Index files merged."),
     INDEX_ENTRIES_IGNORED(Unit.COUNT, "Corrupt key index entries."),

@@ -156,7 +156,8 @@ final class ArchivedMessagesTest {
         test.archiveAll();
         int files = test.replica.fixture.shard().directory("kept").names().size();
         long start = test.archived.lastKey();
-        test.replica.fixture.on(() -> test.replica.queues.topicBegins("audit", start, test.replica.queues.position()));
+        test.replica.fixture.on(
+                () -> test.replica.queues.starts().topicBegins("audit", start, test.replica.queues.position()));
         test.replica.deleteSegments(SEGMENTS);
         assertThat(test.replica.fixture.shard().directory("kept").names()).hasSize(files);
 

@@ -33,7 +33,7 @@ final class ChangingDonorTest {
     private static KeptFixture member(long fileBytes, int deletedCount) throws IOException {
         var member = new KeptFixture(1, fileBytes);
         member.write(100);
-        member.fixture.on(() -> member.queues.logBegins(START, member.queues.position()));
+        member.fixture.on(() -> member.queues.starts().logBegins(START, member.queues.position()));
         member.write(140);
         member.deleteSegments(deletedCount);
         return member;

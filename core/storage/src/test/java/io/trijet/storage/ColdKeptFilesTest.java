@@ -47,7 +47,7 @@ final class ColdKeptFilesTest {
 
     private void deleteSegments() throws IOException {
         test.fixture.on(() -> CachedReads.blockingStep(
-                () -> test.queues.logBegins((long) SEGMENTS * SEGMENT_BYTES, test.queues.position())));
+                () -> test.queues.starts().logBegins((long) SEGMENTS * SEGMENT_BYTES, test.queues.position())));
         test.deleteSegments(SEGMENTS);
         test.fixture.world.runFor(Duration.ofSeconds(5).toNanos());
         assertThat(test.log.startPosition()).isEqualTo((long) SEGMENTS * SEGMENT_BYTES);
@@ -71,8 +71,8 @@ final class ColdKeptFilesTest {
         deleteSegments();
         assertThat(files.names()).hasSizeGreaterThan(20);
         assertKeptFrom(0);
-        test.fixture.on(
-                () -> CachedReads.blockingStep(() -> test.queues.topicBegins("audit", start, test.queues.position())));
+        test.fixture.on(() -> CachedReads.blockingStep(
+                () -> test.queues.starts().topicBegins("audit", start, test.queues.position())));
         deleteSegments();
         assertThat(files.names()).hasSizeLessThan(8);
         assertKeptFrom(440);
@@ -80,11 +80,11 @@ final class ColdKeptFilesTest {
 
     @Test
     void files_that_one_topic_has_left_are_compacted() throws IOException {
-        test.fixture.on(() -> test.queues.topicBegins("logs", 0, test.queues.position()));
+        test.fixture.on(() -> test.queues.starts().topicBegins("logs", 0, test.queues.position()));
         deleteSegments();
         long before = test.kept.bytes();
         test.fixture.on(() -> CachedReads.blockingStep(
-                () -> test.queues.topicBegins("logs", TopicStarts.OF_THE_LOG, test.queues.position())));
+                () -> test.queues.starts().topicBegins("logs", TopicStarts.OF_THE_LOG, test.queues.position())));
         for (int i = 0; i < 80; i++) {
             cache.evictAll();
             test.deleteSegments(SEGMENTS);

@@ -139,8 +139,10 @@ final class DamagedArchiveIndexTest {
             for (int offset : List.of(1, 15))
                 assertThat(test.replica.log.holds(entries.get(offset).record() - 1))
                         .isFalse();
-            test.replica.queues.topicBegins(
-                    "audit", test.archived.pollFirstEntry().getKey(), test.replica.queues.position());
+            test.replica
+                    .queues
+                    .starts()
+                    .topicBegins("audit", test.archived.pollFirstEntry().getKey(), test.replica.queues.position());
         });
         test.follow();
         test.replica.deleteSegments(6);

@@ -74,7 +74,7 @@ final class DamagedKeptEntriesTest {
             throws IOException {
         long start = test.queues.get(QUEUE, startOffset).orElseThrow().record();
         rotEntries(12, 20);
-        test.fixture.on(() -> test.queues.topicBegins("audit", start, test.queues.position()));
+        test.fixture.on(() -> test.queues.starts().topicBegins("audit", start, test.queues.position()));
 
         assertThat(test.queues.minOffset(QUEUE)).isEqualTo(minOffset);
         assertThat(test.log.damagedRanges()).hasSize(1);

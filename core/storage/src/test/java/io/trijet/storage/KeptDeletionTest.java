@@ -48,7 +48,8 @@ final class KeptDeletionTest {
     void a_file_stays_as_long_as_any_part_is_needed_that_a_younger_one_does_not_replace(int from, int to)
             throws IOException {
         var other = written();
-        other.fixture.on(() -> other.queues.topicBegins("audit", (long) from * SEGMENT_BYTES, other.queues.position()));
+        other.fixture.on(
+                () -> other.queues.starts().topicBegins("audit", (long) from * SEGMENT_BYTES, other.queues.position()));
         other.deleteSegments(from);
         other.deleteSegments(to);
         long offset = test.queues.get(QUEUES.getFirst(), 0, 100).stream()
@@ -62,12 +63,12 @@ final class KeptDeletionTest {
         test.assertKeptFrom(0);
 
         test.fixture.on(() -> {
-            test.queues.topicBegins("audit", start, test.queues.position());
+            test.queues.starts().topicBegins("audit", start, test.queues.position());
             ExpiredKeptFiles.delete(test.kept, test.queues::topicStart);
         });
         test.fixture.settle();
         restart();
-        test.fixture.on(() -> test.queues.topicBegins("audit", start, test.queues.position()));
+        test.fixture.on(() -> test.queues.starts().topicBegins("audit", start, test.queues.position()));
         test.assertKeptFrom(4 * (int) offset);
     }
 
@@ -230,7 +231,7 @@ final class KeptDeletionTest {
         long end = (long) segments * SEGMENT_BYTES;
         var donor = new KeptFixture(1, 128L * SEGMENT_BYTES);
         donor.write(160);
-        donor.fixture.on(() -> donor.queues.topicBegins("logs", end - 1000, donor.queues.position()));
+        donor.fixture.on(() -> donor.queues.starts().topicBegins("logs", end - 1000, donor.queues.position()));
         donor.write(200);
         donor.deleteSegments(segments - 1);
         if (restarts) {
@@ -240,7 +241,8 @@ final class KeptDeletionTest {
             donor.open();
         }
         donor.deleteSegments(segments);
-        donor.fixture.on(() -> donor.queues.topicBegins("logs", TopicStarts.OF_THE_LOG, donor.queues.position()));
+        donor.fixture.on(
+                () -> donor.queues.starts().topicBegins("logs", TopicStarts.OF_THE_LOG, donor.queues.position()));
         for (int round = 0; round < 3; round++) donor.deleteSegments(segments + 1);
         donor.assertKeptFrom(0);
 
@@ -298,10 +300,10 @@ final class KeptDeletionTest {
         test.deleteSegments(1);
         test.fixture.on(() -> {
             long cut = test.queues.position();
-            test.queues.topicBegins("audit", isForgotten ? cut : 3L * SEGMENT_BYTES, cut);
+            test.queues.starts().topicBegins("audit", isForgotten ? cut : 3L * SEGMENT_BYTES, cut);
             test.queues.fedTo(cut + 64);
             test.queues.truncateAfter(cut);
-            test.queues.topicBegins("audit", 0, cut);
+            test.queues.starts().topicBegins("audit", 0, cut);
         });
         test.deleteSegments(4);
         test.assertKeptFrom(0);
@@ -312,16 +314,16 @@ final class KeptDeletionTest {
     void a_repeated_start_does_not_show_the_messages_of_a_deleted_topic() throws IOException {
         long deletion = test.queues.position();
         test.fixture.on(() -> {
-            test.queues.topicBegins("audit", TopicStarts.OF_THE_LOG, deletion);
-            test.queues.topicDeleted("audit", deletion);
-            test.queues.topicBegins("audit", 0, deletion);
+            test.queues.starts().topicBegins("audit", TopicStarts.OF_THE_LOG, deletion);
+            test.queues.starts().topicDeleted("audit", deletion);
+            test.queues.starts().topicBegins("audit", 0, deletion);
         });
         test.write(240);
         int segments = (int) (deletion / SEGMENT_BYTES) + 2;
         test.fixture.on(() -> {
-            test.queues.logBegins((segments - 1L) * SEGMENT_BYTES, test.queues.position());
-            test.queues.logBegins((long) segments * SEGMENT_BYTES, test.queues.position());
-            test.queues.topicBegins("audit", 0, test.queues.position());
+            test.queues.starts().logBegins((segments - 1L) * SEGMENT_BYTES, test.queues.position());
+            test.queues.starts().logBegins((long) segments * SEGMENT_BYTES, test.queues.position());
+            test.queues.starts().topicBegins("audit", 0, test.queues.position());
         });
         test.deleteSegments(segments);
         test.assertKeptFrom(140);
@@ -376,7 +378,7 @@ final class KeptDeletionTest {
         test.deleteSegments(2);
         test.fixture.on(() -> {
             test.delete(3L * SEGMENT_BYTES);
-            test.queues.topicBegins("audit", TopicStarts.OF_THE_LOG, test.queues.position());
+            test.queues.starts().topicBegins("audit", TopicStarts.OF_THE_LOG, test.queues.position());
             test.keeper.deleteUnserved();
             assertThat(test.keeper.isFetchableBelow(4L * SEGMENT_BYTES, true)).isFalse();
         });
@@ -389,14 +391,14 @@ final class KeptDeletionTest {
         assertSharedAfterCopying(SEGMENT_BYTES);
         assertSharedAfterCopying(2L * SEGMENT_BYTES);
 
-        test.fixture.on(() -> test.queues.topicBegins("logs", 0, test.queues.position()));
+        test.fixture.on(() -> test.queues.starts().topicBegins("logs", 0, test.queues.position()));
         assertSharedAfterCopying(2L * SEGMENT_BYTES);
     }
 
     @Test
     void nothing_is_shared_beyond_what_is_indexed() throws IOException {
         test.fixture.on(() -> {
-            test.queues.topicBegins("audit", TopicStarts.OF_THE_LOG, test.queues.position());
+            test.queues.starts().topicBegins("audit", TopicStarts.OF_THE_LOG, test.queues.position());
 
             assertThat(test.keeper.isFetchableBelow(test.queues.position(), true))
                     .isTrue();

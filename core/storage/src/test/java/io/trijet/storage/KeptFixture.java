@@ -59,7 +59,7 @@ final class KeptFixture {
         kept = KeptMessages.open(fixture.context(), KeptFixture::keys, memory);
         keeper = keeper();
         exchange = exchange();
-        fixture.on(() -> queues.topicBegins("audit", 0, 0));
+        fixture.on(() -> queues.starts().topicBegins("audit", 0, 0));
     }
 
     private ConsumeQueues openQueues() throws IOException {
@@ -144,7 +144,7 @@ final class KeptFixture {
     void deleteSegments(int count) throws IOException {
         long start = (long) count * SEGMENT_BYTES;
         fixture.on(() -> {
-            if (queues.logStart() < start) queues.logBegins(start, queues.position());
+            if (queues.logStart() < start) queues.starts().logBegins(start, queues.position());
             keeper.deleteUnserved();
             if (keeper.isKeptBelow(start, () -> delete(start))) delete(start);
             keeper.compact();

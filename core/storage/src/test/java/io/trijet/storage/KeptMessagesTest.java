@@ -64,13 +64,14 @@ final class KeptMessagesTest {
         test.deleteSegments(8);
         var files = test.fixture.shard().directory("kept").names().size();
         var first = test.queues.get(QUEUES.get(0), 30).orElseThrow();
-        test.fixture.on(() -> test.queues.topicBegins("audit", first.record(), test.queues.position()));
+        test.fixture.on(() -> test.queues.starts().topicBegins("audit", first.record(), test.queues.position()));
         test.assertKeptFrom(120);
         test.deleteSegments(8);
         assertThat(test.fixture.shard().directory("kept").names()).hasSizeLessThan(files);
         test.assertKeptFrom(120);
 
-        test.fixture.on(() -> test.queues.topicBegins("audit", TopicStarts.OF_THE_LOG, test.queues.position()));
+        test.fixture.on(
+                () -> test.queues.starts().topicBegins("audit", TopicStarts.OF_THE_LOG, test.queues.position()));
         test.deleteSegments(8);
         assertThat(test.fixture.shard().directory("kept").names()).isEmpty();
         assertThat(test.queues.minOffset(QUEUES.get(0))).isEqualTo(test.queues.firstInLog(QUEUES.get(0)));
@@ -83,7 +84,7 @@ final class KeptMessagesTest {
         test.deleteSegments(8);
         for (long start = 0; start < test.log.startPosition(); start += SEGMENT_BYTES / 7) {
             long begin = start;
-            test.fixture.on(() -> test.queues.topicBegins("audit", begin, test.queues.position()));
+            test.fixture.on(() -> test.queues.starts().topicBegins("audit", begin, test.queues.position()));
             test.deleteSegments(8);
         }
         assertThat(test.fixture.failures).isEmpty();
@@ -99,13 +100,13 @@ final class KeptMessagesTest {
         long start = test.log.startPosition();
         test.fixture.on(() -> {
             test.keeper.awaitState();
-            test.queues.topicBegins("audit", TopicStarts.OF_THE_LOG, test.queues.position());
+            test.queues.starts().topicBegins("audit", TopicStarts.OF_THE_LOG, test.queues.position());
         });
         test.deleteSegments(9);
         assertThat(test.log.startPosition()).isEqualTo(start);
         assertThat(test.fixture.shard().directory("kept").names()).hasSize(files);
 
-        test.fixture.on(() -> test.queues.topicBegins("audit", 0, test.queues.position()));
+        test.fixture.on(() -> test.queues.starts().topicBegins("audit", 0, test.queues.position()));
         test.fixture.on(test.keeper::forget);
         test.deleteSegments(9);
         assertThat(test.log.startPosition()).isGreaterThan(start);
@@ -126,12 +127,12 @@ final class KeptMessagesTest {
 
     @Test
     void what_is_too_old_does_not_keep_its_neighbours_place() throws IOException {
-        test.fixture.on(() -> test.queues.topicBegins("logs", 0, 0));
+        test.fixture.on(() -> test.queues.starts().topicBegins("logs", 0, 0));
         test.write(1200);
         for (int segments = 1; segments < 40; segments++) test.deleteSegments(segments);
         long before = keptBytes();
         long end = test.log.startPosition();
-        test.fixture.on(() -> test.queues.topicBegins("logs", end, test.queues.position()));
+        test.fixture.on(() -> test.queues.starts().topicBegins("logs", end, test.queues.position()));
         for (int round = 0; round < 100; round++) test.deleteSegments(39);
         test.assertKeptFrom(0);
         assertThat(keptBytes()).isBetween(before / 3, before * 2 / 3);
@@ -143,7 +144,7 @@ final class KeptMessagesTest {
 
     @Test
     void a_log_of_which_nothing_is_to_be_kept_writes_no_file() throws IOException {
-        test.fixture.on(() -> test.queues.topicBegins("audit", TopicStarts.OF_THE_LOG, 0));
+        test.fixture.on(() -> test.queues.starts().topicBegins("audit", TopicStarts.OF_THE_LOG, 0));
         test.write(200);
         long calls = test.fixture.root().calls();
         test.fixture.on(() ->
@@ -249,14 +250,14 @@ final class KeptMessagesTest {
     /// It may lag: that the log begins there, and before it what is kept, are records that it has yet to read.
     @Test
     void a_member_that_does_not_know_what_is_kept_does_not_say_that_nothing_is() throws IOException {
-        test.fixture.on(() -> test.queues.topicBegins("audit", TopicStarts.OF_THE_LOG, 0));
+        test.fixture.on(() -> test.queues.starts().topicBegins("audit", TopicStarts.OF_THE_LOG, 0));
         test.write(100);
         var ask = new KeptFetchRequest(KeptPoint.NOTHING, 2L * SEGMENT_BYTES, -1, 0);
         test.fixture.on(() ->
                 assertThat(test.exchange.handleFetch(ask, 1000, false)).isEqualTo(new KeptFetchResponse.Whole(0)));
         test.fixture.on(() -> {
-            test.queues.topicBegins("audit", 0, test.queues.position());
-            test.queues.logBegins(ask.until(), test.queues.position());
+            test.queues.starts().topicBegins("audit", 0, test.queues.position());
+            test.queues.starts().logBegins(ask.until(), test.queues.position());
             test.exchange.handleFetch(ask, 1000, false);
         });
         test.fixture.settle();

@@ -152,7 +152,7 @@ final class KeptRepairTest {
         assertThatThrownBy(() -> test.find("number 8", 10, 0)).isInstanceOf(CorruptRecordException.class);
 
         long next = test.queues.get(QUEUES.get(2), 2).orElseThrow().record();
-        test.fixture.on(() -> test.queues.topicBegins("audit", next, test.queues.position()));
+        test.fixture.on(() -> test.queues.starts().topicBegins("audit", next, test.queues.position()));
         test.fixture.world.runFor(Duration.ofMinutes(10).toNanos());
         test.fixture.settle();
         assertThat(damaged(test)).as("once it has expired").isEmpty();
@@ -162,7 +162,7 @@ final class KeptRepairTest {
     @Test
     void a_replica_that_keeps_fewer_topics_takes_no_message_away() throws IOException {
         var both = new KeptFixture(3, 4L * SEGMENT_BYTES);
-        both.fixture.on(() -> both.queues.topicBegins("logs", 0, 0));
+        both.fixture.on(() -> both.queues.starts().topicBegins("logs", 0, 0));
         both.write(200);
         both.deleteSegments(2);
         rot(both, 8);
@@ -226,12 +226,14 @@ final class KeptRepairTest {
     @Test
     void a_damaged_file_does_not_keep_the_others_from_being_compacted() throws IOException {
         var both = new KeptFixture(3, 8L * SEGMENT_BYTES);
-        for (var topic : List.of("logs", "audit")) both.fixture.on(() -> both.queues.topicBegins(topic, 0, 0));
+        for (var topic : List.of("logs", "audit"))
+            both.fixture.on(() -> both.queues.starts().topicBegins(topic, 0, 0));
         both.write(200);
         for (int segments = 2; segments <= SEGMENTS; segments += 2) both.deleteSegments(segments);
         rot(both, 8);
         scrub(both);
-        both.fixture.on(() -> both.queues.topicBegins("logs", both.log.startPosition(), both.queues.position()));
+        both.fixture.on(
+                () -> both.queues.starts().topicBegins("logs", both.log.startPosition(), both.queues.position()));
         var second = files(both).names().get(1);
         for (int i = 0; i < 3; i++) both.deleteSegments(SEGMENTS);
         assertThat(files(both).names()).doesNotContain(second);
@@ -324,7 +326,7 @@ final class KeptRepairTest {
         var name = files(test).names().get(1);
         files(test).truncate(name, OlderKeptFiles.tableAt(files(test).bytes(name)));
         for (var each : List.of(test, other)) {
-            each.fixture.on(() -> each.queues.topicBegins("audit", start, each.queues.position()));
+            each.fixture.on(() -> each.queues.starts().topicBegins("audit", start, each.queues.position()));
             each.deleteSegments(SEGMENTS);
         }
         assertThat(damaged(test)).containsExactly("kept/" + name);

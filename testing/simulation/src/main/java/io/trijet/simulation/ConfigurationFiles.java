@@ -103,7 +103,8 @@ final class ConfigurationFiles implements SettingsReader {
         if (plan.faults().contains(Fault.PARTIAL_PARTITION))
             return usual.with(BALANCED).with(limits.with(Limit.REPAIR_AFTER, Duration.ofDays(1)));
         var keeping = plan.keeping();
-        if (!keeping.isShort()) return usual.with(CHECKS).with(limits);
+        var index = plan.faults().contains(Fault.INDEX_ROT) ? DamagedIndexes.SMALL_FILES : usual.index();
+        if (!keeping.isShort()) return usual.with(CHECKS).with(limits).with(index);
         var replication = usual.replication();
         return usual.with(plan.faults().contains(Fault.SMALL_DISKS) ? SmallDisks.CHECKS : CHECKS)
                 .with(new IndexConfig(64, plan.segmentBytes() / 4))

@@ -35,6 +35,9 @@ final class DamagedLogs extends FaultSource {
         if (cluster.plan().faults().stream().anyMatch(Fault::damagesFiles)) return;
         for (var member : cluster.members()) {
             var meter = member.machine().meter();
+            if (meter.count(StorageMetric.INDEX_DAMAGE_FOUND) > 0
+                    && !cluster.plan().faults().contains(Fault.INDEX_ROT))
+                violated.accept(new Violation("crashes damage no file", member.id() + " has found a damaged index"));
             // A new leader may archive a range again with other bounds. The others then repair their index of it.
             boolean isKeptDamaged = cluster.archive().isEmpty() && meter.count(StorageMetric.DAMAGED_RANGES_FOUND) > 0;
             if (isKeptDamaged

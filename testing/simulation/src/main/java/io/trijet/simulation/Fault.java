@@ -53,6 +53,8 @@ enum Fault {
     MISDIRECTED_WRITE,
     /// A sector of a log file can no longer be read.
     UNREADABLE_SECTOR,
+    /// A bit flips, or a sector fails, in a queue or timer index of a running node (`DamagedIndexes`).
+    INDEX_ROT,
     /// A member is dead or cut off until the others have deleted the log that it needs next.
     STAY_AWAY,
     /// A node is started with the configuration of a smaller cluster, which it must reject, and then with the
@@ -171,6 +173,7 @@ enum Fault {
     /// Returns true if version 0.1.0 does not detect this fault or lacks the feature that it needs.
     boolean needsNewVersion() {
         return this == OLD_COPY
+                || this == INDEX_ROT
                 || this == CHANGE_VOTERS
                 || this == ADD_SHARD
                 || this == SECOND_CLUSTER
@@ -186,6 +189,7 @@ enum Fault {
     /// replica or its checks allow no loss.
     boolean needsMajority() {
         return destroysReplicaData()
+                || this == INDEX_ROT
                 || this == VERSION_5
                 || this == USERS
                 || this == ADD_SHARD
@@ -233,6 +237,8 @@ enum Fault {
             case SMALL_DISKS -> (mode == ReplicationMode.RAFT || mode == ReplicationMode.SINGLE) && keepsPages;
             case FAILING_CONSUMERS, OTHER_CLIENTS, FLOOD, DAYS, DRILLS, APPLICATIONS ->
                 (mode == ReplicationMode.RAFT || mode == ReplicationMode.SINGLE) && flush == FlushMode.SYNC;
+            // A node that truncates committed records cannot wait for the repair of an index, and stops.
+            case INDEX_ROT -> mode != ReplicationMode.ASYNC && flush == FlushMode.SYNC;
             case SLOW, SLOW_WORK, LASTING_CUT -> mode == ReplicationMode.RAFT;
             case CUT, ISOLATE, RESET, STAY_AWAY, OLD_CONFIG, PROMOTE -> mode != ReplicationMode.SINGLE;
             case KILL,

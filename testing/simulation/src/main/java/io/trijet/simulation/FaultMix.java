@@ -36,6 +36,7 @@ final class FaultMix {
             Map.entry(Fault.EDIT_SETTINGS, 33),
             Map.entry(Fault.FAILING_CONSUMERS, 25),
             Map.entry(Fault.FOCUSED, 0),
+            Map.entry(Fault.INDEX_ROT, 15),
             Map.entry(Fault.LASTING_CUT, 25),
             Map.entry(Fault.LIGHT_LOAD, 0),
             Map.entry(Fault.LOOPS, 33),
@@ -58,6 +59,7 @@ final class FaultMix {
             Fault.BURST,
             Fault.COLD_DISK,
             Fault.FAILING_CONSUMERS,
+            Fault.INDEX_ROT,
             Fault.LASTING_CUT,
             Fault.LOST_MAJORITY,
             Fault.LOW_LIMITS,
@@ -81,8 +83,7 @@ final class FaultMix {
     private static final Set<Fault> NEED_DELETION = Set.of(Fault.AIMED, Fault.SMALL_DISKS, Fault.STAY_AWAY);
 
     /// The kinds that most runs with `AIMED` omit. They keep the log from growing, or a replica from catching up, so
-    /// that
-    /// no snapshot would begin.
+    /// that no snapshot would begin.
     private static final Set<Fault> STARVING = Set.of(
             Fault.BURST,
             Fault.COLD_DISK,
@@ -159,6 +160,7 @@ final class FaultMix {
     private void applyOptions(Set<Fault> chosen) {
         if (options.with().contains(Fault.FOCUSED)) chosen.clear();
         if (!options.with().isEmpty()) chosen.removeAll(DOMINANT);
+        if (options.with().contains(Fault.INDEX_ROT)) chosen.removeIf(fault -> fault == Fault.ROT || fault.isLatent());
         if (options.with().contains(Fault.LIGHT_LOAD)) chosen.removeAll(COSTLY);
         // The clusters of mirrors and scenarios do not grow, so they cannot reach every size.
         if (options.nodes().isPresent())
@@ -179,6 +181,8 @@ final class FaultMix {
         if (chosen.contains(Fault.UPGRADE)) chosen.removeIf(Fault::needsNewVersion);
         if (chosen.contains(Fault.LOST_MAJORITY)) chosen.removeIf(Fault::needsMajority);
         if (!chosen.contains(Fault.VERSION_5) && !chosen.contains(Fault.DRILLS)) chosen.remove(Fault.USERS);
+        // A node that drops the damaged start of its log cannot wait for the repair of an index.
+        if (chosen.contains(Fault.ROT) || chosen.stream().anyMatch(Fault::isLatent)) chosen.remove(Fault.INDEX_ROT);
         // With a wrong clock, the due time of a retry is unknown.
         if (chosen.contains(Fault.FAILING_CONSUMERS) || chosen.contains(Fault.OTHER_CLIENTS))
             chosen.removeAll(Set.of(Fault.CLOCK_JUMP, Fault.WRONG_CLOCK));

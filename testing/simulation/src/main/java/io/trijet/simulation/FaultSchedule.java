@@ -77,6 +77,7 @@ final class FaultSchedule extends FaultSource {
             case STALE_SECTOR -> logs.loseLastWrite(member);
             case MISDIRECTED_WRITE -> logs.misdirectWrite(member);
             case UNREADABLE_SECTOR -> logs.makeSectorUnreadable(member);
+            case INDEX_ROT -> new DamagedIndexes(this).inject(member);
             case STAY_AWAY -> new LongAbsence(this).begin(member);
             case CLOCK_JUMP -> {
                 member.machine().clock().jumpWall(chance.nextLong(7_200_000) - 3_600_000);

@@ -5,12 +5,17 @@ import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.Tunable;
 import io.trijet.shard.feature.Feature;
+import io.trijet.shard.index.DerivedIndexes;
+import io.trijet.shard.log.LoggedMessages;
 import io.trijet.shard.state.BrokerState;
 import io.trijet.shard.state.SnapshotReader;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.shard.state.StateSnapshot;
 import io.trijet.storage.DataDirectory;
 import io.trijet.storage.Log;
+import io.trijet.storage.index.Checkpoints;
+import io.trijet.storage.index.ConsumeQueues;
+import io.trijet.storage.index.Reindexer;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.Collections;
@@ -72,6 +77,39 @@ final class DerivedState {
     void rewind(long indexed) {
         machine.rewind();
         resumeIndexing(Math.max(machine.safeStateEnd(), indexed));
+    }
+
+    /// Has the indexes repair the damage that reads find. `reindexer` must call `reindex`.
+    void repairIndexesWith(Reindexer reindexer) {
+        var storage = parts.services().storage();
+        storage.queues()
+                .repairWith(new LoggedMessages(log, parts.services().context().tuning()), reindexer);
+        storage.timers().index().repairWith(reindexer);
+    }
+
+    /// Runs `drop`, which discards the damaged part of an index, and indexes that part of the log again. The broker
+    /// state only loses its uncommitted changes.
+    void reindex(CachedReads.Step<IOException> drop) {
+        long indexed = parts.indexer().position();
+        var storage = parts.services().storage();
+        storage.housekeeping().deleter().reindexing(indexed);
+        blockOrStop(() -> {
+            drop.run();
+            restartIfLost(log, storage.queues(), parts.indexes(), parts.checkpoints());
+        });
+        rewind(indexed);
+    }
+
+    /// Resets the indexes if the consume queues end before the log begins, so that they are rebuilt from the log.
+    /// The latest checkpoint supplies what the log lacks: the end offsets of empty queues, and the start positions
+    /// of topics with a longer retention.
+    static void restartIfLost(Log log, ConsumeQueues queues, DerivedIndexes indexes, Checkpoints checkpoints)
+            throws IOException {
+        if (queues.position() >= log.startPosition()) return;
+        var latest = checkpoints.latest();
+        if (latest.isPresent())
+            indexes.restart(
+                    log.startPosition(), StateSnapshot.restore(latest.get().state()));
     }
 
     /// Rebuilds the state from the latest checkpoint and the committed log after it. Used when the state is

@@ -38,7 +38,7 @@ public final class IndexBacklog {
         return isBehind;
     }
 
-    /// Called after the state was loaded from a checkpoint or snapshot, and the indexer has taken its first step.
+    /// Called after the state was loaded or a damaged index was dropped, and the indexer has taken its first step.
     /// The replica serves nothing until the replay ends, however short the rest is.
     void replayBegan() {
         if (!indexer.hasCaughtUp() && indexer.backlogBytes() > 0) set(true);

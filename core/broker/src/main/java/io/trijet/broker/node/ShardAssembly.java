@@ -18,7 +18,6 @@ import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.Appender;
 import io.trijet.shard.append.PendingAppends;
 import io.trijet.shard.archive.Archiver;
-import io.trijet.shard.index.DerivedIndexes;
 import io.trijet.shard.index.MessageArrivals;
 import io.trijet.shard.index.MessageKeys;
 import io.trijet.shard.index.TimerCounter;
@@ -59,6 +58,7 @@ import io.trijet.storage.StorageContext;
 import io.trijet.storage.index.Checkpoints;
 import io.trijet.storage.index.Checkpoints.Checkpoint;
 import io.trijet.storage.index.ConsumeQueues;
+import io.trijet.storage.index.DamagedRunException;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.index.QueueRunRepair;
 import io.trijet.storage.kept.KeptArchive;
@@ -74,6 +74,8 @@ import java.util.function.Supplier;
 
 /// Opens one shard's log and indexes, and assembles everything that uses them.
 final class ShardAssembly {
+    /// The number of damaged index files at which a start fails. The next start continues with the others.
+    private static final int MAX_INDEX_ATTEMPTS = 16;
     private final ReplicationOpener opener;
     private final NodeParts node;
     private final NodeConfig config;
@@ -106,12 +108,9 @@ final class ShardAssembly {
                 settings.storage(),
                 config.mode() == ReplicationMode.SINGLE ? DamagePolicy.REFUSE : DamagePolicy.REPAIR);
         log.shareScrubPace(node.scrubPace());
-        new QueueRunRepair(files, new LoggedMessages(log, context.tuning())).run();
         var arrivals = new MessageArrivals();
-        var indexes = ShardIndexes.open(
-                files, settings.index(), node.indexMemory(), this::transactions, arrivals, ShardAssembly::stop);
         var checkpoints = Checkpoints.open(files, ShardAssembly::stop);
-        fitToLog(log, indexes, checkpoints);
+        var indexes = openIndexes(files, log, checkpoints, arrivals);
         var kept = KeptMessages.open(files, MessageKeys::read, node.indexMemory());
         indexes.keys().setOlderKeys(kept.keys());
         long segmentBytes = settings.storage().segmentBytes();
@@ -148,6 +147,29 @@ final class ShardAssembly {
         return join(new Stored(log, indexes, arrivals, checkpoints, keeper, archive, exchange), replication);
     }
 
+    /// Opens the indexes. Damage that this meets is repaired by the next attempt.
+    private ShardIndexes openIndexes(
+            StorageContext files, CommitLog log, Checkpoints checkpoints, MessageArrivals arrivals) throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            var own = files.withOwnScope();
+            try {
+                new QueueRunRepair(own, new LoggedMessages(log, context.tuning())).run();
+                var indexes = ShardIndexes.open(
+                        own,
+                        config.settings().index(),
+                        node.indexMemory(),
+                        this::transactions,
+                        arrivals,
+                        ShardAssembly::stop);
+                fitToLog(log, indexes, checkpoints);
+                return indexes;
+            } catch (DamagedRunException e) {
+                own.lane().close();
+                if (attempt == MAX_INDEX_ATTEMPTS) throw e;
+            }
+        }
+    }
+
     private PendingTransactions.Settings transactions() {
         var settings = config.settings();
         return new PendingTransactions.Settings(
@@ -163,17 +185,7 @@ final class ShardAssembly {
         checkpoints.truncateAfter(log.end());
         indexes.all().truncateAfter(log.end());
         indexes.all().deleteBelow(log.startPosition());
-        boolean isLost = indexes.queues().position() < log.startPosition();
-        if (isLost) restart(log.startPosition(), indexes.all(), checkpoints);
-    }
-
-    /// Resets the indexes after the consume queues were lost, so that they are rebuilt from the log. The latest
-    /// checkpoint supplies what the log lacks: the end offsets of empty queues, and the start positions of topics
-    /// with a longer retention.
-    private static void restart(long position, DerivedIndexes indexes, Checkpoints checkpoints) throws IOException {
-        var latest = checkpoints.latest();
-        if (latest.isPresent())
-            indexes.restart(position, StateSnapshot.restore(latest.get().state()));
+        DerivedState.restartIfLost(log, indexes.queues(), indexes.all(), checkpoints);
     }
 
     /// The shard's on-disk components: its log, indexes, checkpoints and long-term message storage.

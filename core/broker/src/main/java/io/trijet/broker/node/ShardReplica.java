@@ -4,6 +4,7 @@ package io.trijet.broker.node;
 import io.trijet.broker.request.ReplicaOffsets;
 import io.trijet.broker.request.RequestProcessor;
 import io.trijet.cluster.config.Limit;
+import io.trijet.environment.CachedReads;
 import io.trijet.environment.Lane;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.Acknowledgement;
@@ -57,6 +58,8 @@ final class ShardReplica implements Replication.Listener {
     private Lane.@Nullable Timer clockCheck;
     private boolean started;
     private boolean draining;
+    // Whether a leadership transfer is in progress.
+    private boolean isFenced;
     // Whether the log was reset for a snapshot install whose broker state has not been restored yet.
     private boolean awaitsState;
     // Whether this replica is new and gets a snapshot, so that the leader serves its clients meanwhile.
@@ -131,6 +134,7 @@ final class ShardReplica implements Replication.Listener {
         if (!awaitsState) parts.orStop(derived::checkStart);
         parts.indexer().mustCatchUp();
         started = true;
+        derived.repairIndexesWith(this::reindex);
         if (!awaitsState) backlog.replayBegan();
         parts.indexer().whenWalked(this::indexed);
         publishCatalog();
@@ -204,6 +208,7 @@ final class ShardReplica implements Replication.Listener {
     public void leadership(Leadership now) {
         var before = leadership;
         leadership = now;
+        isFenced = false;
         logger.info("leadership={} was={} broker={} node={}", now, before, context.name(), self);
         stopLeading();
         publisher.reportLeadership();
@@ -229,6 +234,7 @@ final class ShardReplica implements Replication.Listener {
     @Override
     public void fenced(boolean isFenced) {
         logger.info("fenced={} broker={} node={}", isFenced, context.name(), self);
+        this.isFenced = isFenced;
         appender.fence(isFenced);
         publisher.reportLeadership();
         if (appender.isOpen()) requests.serveParked();
@@ -302,6 +308,16 @@ final class ShardReplica implements Replication.Listener {
         throw parts.failure(why);
     }
 
+    /// Rebuilds a damaged index from the log. As after a restart, the replica serves nothing meanwhile, and offers
+    /// its leadership to others.
+    private void reindex(CachedReads.Step<IOException> drop) {
+        stopLeading();
+        requests.room().cutOffAll("the node rebuilds a damaged index");
+        derived.reindex(drop);
+        backlog.replayBegan();
+        if (!draining && leadership instanceof Leadership.Leading(long term)) beginToLead(term);
+    }
+
     // ---- leading
 
     private void beginToLead(long term) {
@@ -323,6 +339,8 @@ final class ShardReplica implements Replication.Listener {
 
     private void lead(long term) {
         appender.open(term);
+        // A transfer may have begun while the leader rebuilt an index.
+        appender.fence(isFenced);
         publisher.reportLeadership();
         logger.info(
                 "leads=true term={} end={} safe={} broker={} node={}",

@@ -76,7 +76,7 @@ final class KeptBackupTest {
             log = open(disk);
             var context = thread.context(disk);
             queues = ConsumeQueues.open(context, IndexConfig.DEFAULT, IndexMemory.standalone(), LogThread::fail);
-            queues.topicBegins(QUEUE.topic(), 0, 0);
+            queues.starts().topicBegins(QUEUE.topic(), 0, 0);
             var kept = KeptMessages.open(context);
             keeper = new MessageKeeper(context, log, queues, kept, 4096, LogThread::fail);
             exchange = new KeptExchange(log, kept, keeper, LogThread::fail);
@@ -110,7 +110,7 @@ final class KeptBackupTest {
                 }
             });
             node.write(records);
-            node.queues.logBegins(until, node.queues.position());
+            node.queues.starts().logBegins(until, node.queues.position());
             if (node.keeper.isKeptBelow(until, () -> isKept.complete(true))) isKept.complete(true);
             return node;
         });

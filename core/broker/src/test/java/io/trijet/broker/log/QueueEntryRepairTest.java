@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.broker.ConsumerWorld;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.ResponseCode;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.storage.StorageMetric;
 import io.trijet.storage.index.EntryLayout;
@@ -18,10 +19,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// A consumer reads damaged entries in the oldest consume queue file, and the node restarts with a cold disk.
+/// A consumer reads damaged entries in the oldest consume queue file. The node must not stop.
 final class QueueEntryRepairTest {
     private static final int FILE_ENTRIES = 10;
     private static final String OLDEST = "0".repeat(20);
+
+    private static final int FIRST_TABLE_BYTE = 44;
 
     private final List<String> sent = new ArrayList<>();
 
@@ -47,28 +50,36 @@ final class QueueEntryRepairTest {
         return ConsumerWorld.pull("readers", "orders", 0, offset, 4, 0, "*", 1);
     }
 
-    private static void stopAtDamage(ConsumerWorld world, ConsumerWorld.Node node) {
+    private static void damageEntries(ConsumerWorld.Node node) {
         int bytes = index(node).bytes(OLDEST).length;
         for (long i = 1; i <= FILE_ENTRIES; i++) index(node).rot(OLDEST, bytes - i * EntryLayout.BYTES, 1);
-        var failures = new ArrayList<Throwable>();
-        node.machine().whenFailed(failures::add);
-        world.post(node, world.connect(), RequestCode.PULL_MESSAGE, pull(FILE_ENTRIES - 1));
-        world.settle();
-        assertThat(failures).hasSize(1);
-        assertThat(failures.getFirst()).hasStackTraceContaining("is damaged");
-        node.cutPower();
         node.machine().whenFailed(why -> {
             throw new AssertionError(why);
         });
     }
 
-    private void assertServesAllAfterStart(ConsumerWorld world, ConsumerWorld.Node node) {
+    private static void makeDiskCold(ConsumerWorld.Node node) {
         var cache = node.machine().disk().pageCache();
         cache.coldReadTakes(ConsumerWorld.MILLI);
         cache.evictAll();
-        cache.whenLaneBlocked(what -> assertThat(what).doesNotContain("queues/"));
-        node.start();
+    }
+
+    /// Lets a pull meet the damage. It may fail, but must not be told that there is no message.
+    private void meetDamage(ConsumerWorld world, ConsumerWorld.Node node) {
+        var line = world.connect();
+        int opaque = world.post(node, line, RequestCode.PULL_MESSAGE, pull(FILE_ENTRIES - 1));
         world.world.runFor(10 * SECOND);
+        ConsumerWorld.answer(line, opaque).ifPresent(response -> {
+            if (response.code() == ResponseCode.SUCCESS)
+                assertThat(ConsumerWorld.bodies(response)).startsWith(sent.get(FILE_ENTRIES - 1));
+            else assertThat(response.code()).isIn(ResponseCode.SYSTEM_BUSY, ResponseCode.SERVICE_NOT_AVAILABLE);
+        });
+        assertThat(node.machine().meter().count(StorageMetric.INDEX_DAMAGE_FOUND))
+                .isEqualTo(1);
+    }
+
+    private void assertServesAll(ConsumerWorld world, ConsumerWorld.Node node) {
+
         var found = new ArrayList<String>();
         while (found.size() < sent.size()) {
             var response = world.ask(node, world.connect(), RequestCode.PULL_MESSAGE, pull(found.size()));
@@ -85,9 +96,16 @@ final class QueueEntryRepairTest {
         var world = filled(mode, nodeCount);
         var node = world.leader();
         var original = index(node).bytes(OLDEST);
-        stopAtDamage(world, node);
+        damageEntries(node);
+        makeDiskCold(node);
+        node.machine()
+                .disk()
+                .pageCache()
+                .whenLaneBlocked(what -> assertThat(what).doesNotContain("queues/"));
 
-        assertServesAllAfterStart(world, node);
+        meetDamage(world, node);
+
+        assertServesAll(world, node);
 
         assertThat(index(node).bytes(OLDEST)).isEqualTo(original);
         assertThat(node.machine().meter().count(StorageMetric.INDEX_RUNS_DROPPED))
@@ -98,12 +116,63 @@ final class QueueEntryRepairTest {
     void a_damaged_record_is_fetched_from_another_replica_and_indexed_again() {
         var world = filled(ReplicationMode.RAFT, 3);
         var node = world.leader();
-        stopAtDamage(world, node);
+        damageEntries(node);
         assertThat(node.rot("tagged 1x")).isTrue();
 
-        assertServesAllAfterStart(world, node);
+        meetDamage(world, node);
+
+        assertServesAll(world, node);
 
         assertThat(node.machine().meter().count(StorageMetric.INDEX_RUNS_DROPPED))
                 .isPositive();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SINGLE, 1", "RAFT, 3"})
+    void a_running_node_indexes_the_log_again_after_a_table_is_damaged(ReplicationMode mode, int nodeCount) {
+        var world = filled(mode, nodeCount);
+        var node = world.leader();
+        var waiting = world.connect();
+        int opaque = world.post(
+                node,
+                waiting,
+                RequestCode.PULL_MESSAGE,
+                ConsumerWorld.pull("readers", "orders", 0, sent.size(), 6, 15_000, "*", 1));
+        world.world.runFor(SECOND);
+        index(node).rot(OLDEST, FIRST_TABLE_BYTE, 1);
+        makeDiskCold(node);
+
+        meetDamage(world, node);
+
+        assertThat(ConsumerWorld.answer(waiting, opaque)).isEmpty();
+        assertThat(node.machine().meter().count(StorageMetric.INDEX_RUNS_DROPPED))
+                .isPositive();
+        sent.add("afterwards");
+        world.send("orders", 0, "afterwards");
+        world.settle();
+        assertServesAll(world, node);
+    }
+
+    @Test
+    void a_node_starts_although_it_must_read_a_damaged_entry_to_do_so() {
+        var world = filled(ReplicationMode.SINGLE, 1);
+        var node = world.leader();
+        for (int i = 0; i < 80; i++) world.send("orders", 0, "later", "TIMER_DELAY_MS\u00013600000\u0002");
+        world.settle();
+        node.kill();
+        // Without a timer index, a start reads the entry of the first delayed message.
+        var timers = node.machine().disk().directory("group-0").directory("timers");
+        for (var name : timers.names()) timers.delete(name);
+        for (var name : index(node).names().subList(1, index(node).names().size() - 4)) {
+            int bytes = index(node).bytes(name).length;
+            for (long i = 1; i <= FILE_ENTRIES; i++) index(node).rot(name, bytes - i * EntryLayout.BYTES, 1);
+        }
+
+        node.start();
+        world.settle();
+
+        assertThat(node.machine().meter().count(StorageMetric.INDEX_DAMAGE_FOUND))
+                .isPositive();
+        assertServesAll(world, node);
     }
 }

@@ -23,6 +23,7 @@ import io.trijet.protocol.message.StoredMessage;
 import io.trijet.replication.ReplicationConfig;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.storage.Retention;
+import io.trijet.storage.StorageMetric;
 import io.trijet.storage.index.IndexConfig;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 final class DelayedMessagesTest {
@@ -336,6 +338,30 @@ final class DelayedMessagesTest {
                         .with(Limit.CHECKPOINT_LOG_BYTES, 1 << 18)
                         .with(Limit.RETENTION_INTERVAL, Duration.ofSeconds(5)))
                 .with(new DelayLimits(DelayLevels.DEFAULT, Duration.ofDays(400), Optional.empty(), true));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SINGLE, 1", "RAFT, 3"})
+    void a_running_node_rebuilds_a_damaged_timer_index_and_delivers_each_message_once(
+            ReplicationMode mode, int nodeCount) {
+        var world =
+                ConsumerWorld.configured(mode, nodeCount, settings -> settings.with(new IndexConfig(1000, 1 << 30)));
+        world.createTopic("T", 1);
+        long due = world.world.nanos() + 120 * SECOND;
+        var bodies = IntStream.range(0, 1000).mapToObj(i -> "m" + i).toList();
+        for (var body : bodies) world.send("T", 0, body, delay((due - world.world.nanos()) / MILLI));
+        world.settle();
+        var node = world.leader();
+        var timers = node.machine().disk().directory("group-0").directory("timers");
+        // The leader meets the last entry while earlier deliveries are not committed yet.
+        var name = timers.names().getLast();
+        timers.rot(name, timers.bytes(name).length - 1L, 1);
+
+        world.world.runUntil(due + 20 * SECOND);
+
+        assertThat(node.machine().meter().count(StorageMetric.INDEX_DAMAGE_FOUND))
+                .isEqualTo(1);
+        assertThat(texts(world)).containsExactlyInAnyOrderElementsOf(bodies);
     }
 
     @Test

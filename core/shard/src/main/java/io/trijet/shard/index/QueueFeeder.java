@@ -25,28 +25,28 @@ public final class QueueFeeder implements IndexFeeder {
 
     @Override
     public void topicDeleted(String topic, long record) throws IOException {
-        queues.topicDeleted(topic, record);
+        queues.starts().topicDeleted(topic, record);
         arrivals.topicDeleted(topic);
     }
 
     @Override
     public void topicBegins(String topic, long start, long record) throws IOException {
-        queues.topicBegins(topic, start, record);
+        queues.starts().topicBegins(topic, start, record);
     }
 
     @Override
     public void logBegins(long start, long record) throws IOException {
-        queues.logBegins(start, record);
+        queues.starts().logBegins(start, record);
     }
 
     @Override
     public boolean prepareTopicStarts(Map<String, Long> starts, long record, Runnable retry) throws IOException {
-        return queues.prepareTopicStarts(starts, record, retry);
+        return queues.starts().prepareTopicStarts(starts, record, retry);
     }
 
     @Override
     public boolean prepareLogStart(long record, Runnable retry) throws IOException {
-        return queues.prepareLogStart(record, retry);
+        return queues.starts().prepareLogStart(record, retry);
     }
 
     @Override

@@ -69,7 +69,11 @@ public final class ShardLeadership {
     /// leader may not know which records of earlier terms were already committed and visible to clients.
     public boolean isTermSafe() {
         var terms = log.terms();
-        return !terms.isEmpty() && indexedEnd.getAsLong() > terms.getLast().position();
+        // A leader that has rebuilt an index resumes its term, and has forgotten which records it appended before.
+        boolean knowsOwnRecords = !appender.isLeading() || hasIndexed(appender.leadsFrom());
+        return knowsOwnRecords
+                && !terms.isEmpty()
+                && indexedEnd.getAsLong() > terms.getLast().position();
     }
 
     /// Returns whether every index has reached this log position.

@@ -63,6 +63,12 @@ public final class LogDeleter {
         unsynced.restart(position);
     }
 
+    /// Called when an index is rebuilt that had reached `position`. As after `begin`, nothing is deleted meanwhile.
+    public void reindexing(long position) {
+        forgetCopies();
+        stateFrom = Math.max(stateFrom, position);
+    }
+
     /// Called when the log is truncated at `position`. After data loss, a pending deletion may reach beyond the
     /// log's new end. It is cancelled, because it would delete the new records that are written there.
     public void truncated(long position) {

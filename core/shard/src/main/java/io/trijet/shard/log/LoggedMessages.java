@@ -12,7 +12,7 @@ import io.trijet.storage.record.RecordReader;
 import java.io.IOException;
 import java.util.function.BiConsumer;
 
-/// Reads the consume queue entries of messages from the log, for the repair of an index file at startup.
+/// Reads the consume queue entries of messages from the log, for the repair of an index file.
 public record LoggedMessages(Log log, Tuning tuning) implements QueueRunRepair.Messages {
     private static final Tunable PIECE_BYTES = new Tunable("LoggedMessages.PIECE_BYTES", 1 << 20, 64);
 

@@ -24,7 +24,7 @@ public final class NextQueueOffsets {
         minPrunedSize = tuning.get(MIN_PRUNED_SIZE);
         this.index = index;
         prunedSize = minPrunedSize;
-        index.whenDropped(this::dropped);
+        index.starts().whenDropped(this::dropped);
     }
 
     /// Forgets a queue that the index has dropped, unless it has unindexed messages. Consumers now start at its

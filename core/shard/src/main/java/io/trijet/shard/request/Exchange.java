@@ -297,16 +297,22 @@ public final class Exchange {
         return request;
     }
 
+    /// Returns the next exchange in the room's list.
+    @Nullable
+    Exchange older() {
+        return older;
+    }
+
     /// Ends a request whose sender has disconnected.
     void drop() {
         end(State.CUT_OFF);
         request.drop();
     }
 
-    /// Ends a request whose shard closes.
-    void cutOff() {
+    /// Ends a request that its shard cannot serve any more.
+    void cutOff(String why) {
         end(State.CUT_OFF);
-        if (!request.isOneWay()) connection().close(WaitingRoom.CLOSED);
+        if (!request.isOneWay()) connection().close(why);
     }
 
     private void fail() {

@@ -91,6 +91,15 @@ public final class WaitingRoom {
         return steps.ofQuery(guard, whenRejected);
     }
 
+    /// Ends the requests that await a response by closing their connections, so that their clients try again. Called
+    /// before the indexes move back, from which those requests would otherwise be answered.
+    public void cutOffAll(String why) {
+        var all = new ArrayList<Exchange>();
+        for (var exchange = newest; exchange != null; exchange = exchange.older()) all.add(exchange);
+        for (var exchange : all)
+            if (!exchange.isAnswered() && !exchange.request().isOneWay()) exchange.cutOff(why);
+    }
+
     RequestMemory accountOf(ArrivedRequest request) {
         if (request.isPoll()) return accountOf(WaitReason.MESSAGES);
         if (RequestMemory.isOversized(request)) return oversized;
@@ -126,6 +135,6 @@ public final class WaitingRoom {
     }
 
     private void close() {
-        while (newest != null) newest.cutOff();
+        while (newest != null) newest.cutOff(CLOSED);
     }
 }

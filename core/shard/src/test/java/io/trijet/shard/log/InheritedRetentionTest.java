@@ -90,7 +90,7 @@ final class InheritedRetentionTest {
         shard.on(() -> {
             var queues = shard.indexes.queues();
             long end = queues.position();
-            queues.logBegins(ShardFixture.SEGMENT_BYTES, 2 * ShardFixture.SEGMENT_BYTES);
+            queues.starts().logBegins(ShardFixture.SEGMENT_BYTES, 2 * ShardFixture.SEGMENT_BYTES);
             queues.fedTo(3 * ShardFixture.SEGMENT_BYTES);
             queues.truncateAfter(end);
         });

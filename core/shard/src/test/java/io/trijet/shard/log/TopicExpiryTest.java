@@ -123,7 +123,7 @@ final class TopicExpiryTest {
         replaceLog();
         shard.on(() -> assertThat(queues.topicStarts()).isEmpty());
 
-        shard.on(() -> queues.topicBegins("audit", queues.logStart(), queues.position()));
+        shard.on(() -> queues.starts().topicBegins("audit", queues.logStart(), queues.position()));
         replaceLog();
         shard.on(() -> assertThat(queues.topicStarts()).containsKey("audit"));
     }
@@ -138,8 +138,8 @@ final class TopicExpiryTest {
         long deletion = queues.position();
 
         shard.on(() -> {
-            queues.topicBegins("audit", TopicStarts.OF_THE_LOG, deletion);
-            queues.topicDeleted("audit", deletion);
+            queues.starts().topicBegins("audit", TopicStarts.OF_THE_LOG, deletion);
+            queues.starts().topicDeleted("audit", deletion);
             if (isLogDeletedFirst)
                 assertThat(shard.topics.logBegins(ShardFixture.SEGMENT_BYTES)).isTrue();
         });

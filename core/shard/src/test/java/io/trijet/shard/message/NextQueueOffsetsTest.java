@@ -48,15 +48,15 @@ final class NextQueueOffsetsTest {
         var queue = new QueueKey("Aa", 0);
         for (int i = 0; i < first; i++) append(index, queue, i);
         for (int i = 0; i < 5; i++) append(index, new QueueKey("BB", 0), i);
-        index.topicDeleted("Aa", index.position());
-        index.topicDeleted("BB", index.position());
+        index.starts().topicDeleted("Aa", index.position());
+        index.starts().topicDeleted("BB", index.position());
         index.fedTo(1000);
-        index.logBegins(1000, 1000);
+        index.starts().logBegins(1000, 1000);
         index.fedTo(1100);
 
         if (isInherited) offsets.saw(queue, first);
         else offsets.advance(queue, first, 1);
-        index.logBegins(1100, 1100);
+        index.starts().logBegins(1100, 1100);
         for (int id = 0; id < 3; id++) offsets.advance(new QueueKey("pruning", id), 0, 1);
 
         assertThat(index.minOffset(queue)).isEqualTo(first);

@@ -7,9 +7,7 @@ import io.trijet.storage.StorageContext;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -17,7 +15,6 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,7 +30,7 @@ import org.slf4j.LoggerFactory;
 /// the number of queues. Runs are merged as they accumulate.
 ///
 /// Queues of deleted topics are dropped, see `DeletedQueues`.
-public final class ConsumeQueues extends RunIndex {
+public final class ConsumeQueues extends RepairableIndex {
     private static final Logger LOG = LoggerFactory.getLogger(ConsumeQueues.class);
     static final String DIRECTORY = "queues";
     static final int MAGIC = 0x54524A51;
@@ -47,35 +44,24 @@ public final class ConsumeQueues extends RunIndex {
     private final TopicStarts starts = new TopicStarts(queues, ranges);
     private final OlderOffsets older = new OlderOffsets(deleted, starts, ranges);
 
+    private final QueueStarts queueStarts = new QueueStarts(this, queues, ranges, runs, deleted, starts, older);
     private final QueueDamage damage;
 
     private @Nullable PendingQueues nextContent;
     private TablePages mergedPages = new TablePages();
-    private ObjLongConsumer<QueueKey> whenDropped = (_, _) -> {};
 
     private ObjLongConsumer<QueueKey> whenBegun = (_, _) -> {};
-    private long keptFrom;
-    private long rewindCount;
-    /// The position of the last record for which boundaries were prepared.
-    private long preparedAt;
+    /// The position below which the log was deleted.
+    long keptFrom;
+    long rewindCount;
     /// The number of entries that have not been written to an index file yet.
-    private int pending;
+    int pending;
 
     private ConsumeQueues(RunFiles files, IndexConfig config, IndexMemory memory, Consumer<IOException> failed)
             throws IOException {
         super(files, config, memory, EntryLayout.BYTES, failed);
         damage = new QueueDamage(this, queues, runs);
         runs.load(context.clock());
-    }
-
-    private void hideUnserved() throws IOException {
-        ranges.restart(queues.values());
-        var below = new TreeMap<>(deleted.deletions());
-        starts.all().forEach((topic, start) -> below.merge(topic, start, Math::max));
-        runs.forRecord.prepareIfBlocking(
-                this, queues.values(), queue -> below.getOrDefault(queue.key().topic(), 0L));
-        for (var topic : below.entrySet()) hide(topic.getKey(), topic.getValue());
-        account();
     }
 
     /// Opens the index on the disk and drops incomplete index files. `failed` is called once if the disk fails: the
@@ -89,7 +75,7 @@ public final class ConsumeQueues extends RunIndex {
             index.close();
             return open(context, config, memory, failed);
         }
-        index.hideUnserved();
+        index.queueStarts.hideUnserved();
         return index;
     }
 
@@ -104,6 +90,11 @@ public final class ConsumeQueues extends RunIndex {
     void replaced(List<RunFile> old, RunFile run) {
         runs.added(run, mergedPages);
         runs.dropClosed();
+    }
+
+    /// Returns the part of the index that applies topic deletions, and new starts of topics and of the log.
+    public QueueStarts starts() {
+        return queueStarts;
     }
 
     /// Reserves index memory for a queue before the leader accepts its first message. Returns false if the queue is
@@ -132,11 +123,6 @@ public final class ConsumeQueues extends RunIndex {
     /// Reverts every `pinFirstOffset`. Called when leadership ends, because the messages may be truncated.
     public void unpinFirstOffsets() {
         deleted.unpinAll();
-    }
-
-    /// Sets the listener that receives each queue of a deleted topic, with its end offset, once it is dropped.
-    public void whenDropped(ObjLongConsumer<QueueKey> listener) {
-        whenDropped = listener;
     }
 
     /// Sets the listener that receives the offset of each queue's first message since its topic was created, unless
@@ -195,35 +181,8 @@ public final class ConsumeQueues extends RunIndex {
     /// earlier.
     private boolean isForgottenByLeader(ConsumeQueue queue, long queueOffset) throws IOException {
         // This rare search of one queue may block, because a record cannot be indexed in part.
-        return queueOffset > queue.maxOffset() && CachedReads.blocking(() -> isEmptyFrom(queue, deleted.logStart()));
-    }
-
-    /// Applies a topic deletion from the record at `at`, and hides the topic's messages. Its queues stay known
-    /// until their messages have left the log.
-    public void topicDeleted(String topic, long at) throws IOException {
-        if (at < position) return;
-        queues.topicDeleted(topic);
-        deleted.topicDeleted(topic, at);
-        starts.topicDeleted(topic, at);
-        hide(topic, at);
-        older.refresh(topic);
-    }
-
-    private void recomputeHidden(String topic) throws IOException {
-        rewindCount++;
-        deleted.queuesOf(topic).forEach(ConsumeQueue::showAll);
-        hide(topic, Math.max(keptFrom, servedFrom(topic)));
-    }
-
-    private void hide(String topic, long below) throws IOException {
-        try {
-            for (var queue : deleted.queuesOf(topic)) {
-                queue.hideBelow(below, runs);
-                ranges.changed(queue);
-            }
-        } catch (DamagedRunException e) {
-            throw discard(e);
-        }
+        return queueOffset > queue.maxOffset()
+                && CachedReads.blocking(() -> queueStarts.isEmptyFrom(queue, deleted.logStart()));
     }
 
     /// Returns the position of the last record that deleted the topic, 0 if the log has none. Messages below it are
@@ -242,48 +201,6 @@ public final class ConsumeQueues extends RunIndex {
     /// which it began, and a queue below the floor may be an old one that retention has shortened.
     public boolean mayBeWhole(QueueKey key) {
         return isWhole(key) || minOffset(key) == deleted.floor(key);
-    }
-
-    /// Applies the log record at `at` that sets a topic's start position, below which its messages have expired.
-    /// `start` is `TopicStarts.OF_THE_LOG` if the topic has no retention of its own.
-    ///
-    /// The start can move backwards after a log truncation. Messages above the new start then become visible again,
-    /// because only visible messages are copied out of the log for longer retention.
-    public void topicBegins(String topic, long start, long at) throws IOException {
-        if (at < position) return;
-        boolean mayShow = mayShow(topic, start);
-        starts.put(topic, start);
-        if (mayShow) recomputeHidden(topic);
-        else hide(topic, start);
-        older.refresh(topic);
-    }
-
-    private boolean mayShow(String topic, long start) {
-        long before = topicStart(topic);
-        // A repeated start must not reveal messages: it may lie below a deletion that is no longer remembered.
-        return start != TopicStarts.OF_THE_LOG && (before == TopicStarts.OF_THE_LOG || start < before);
-    }
-
-    /// Prepares `topicBegins` for the starts in the record at `at`, in the manner of `prepareDeletion`.
-    public boolean prepareTopicStarts(Map<String, Long> newStarts, long at, Runnable retry) throws IOException {
-        if (at < position) return true;
-        var hiddenBelow = new LinkedHashMap<ConsumeQueue, Long>();
-        newStarts.forEach((topic, start) -> {
-            Long below = mayShow(topic, start) ? Math.max(start, Math.max(keptFrom, deletedAt(topic))) : start;
-            for (var queue : deleted.queuesOf(topic)) hiddenBelow.put(queue, below);
-        });
-        preparedAt = at;
-        return runs.forRecord.prepare(this, hiddenBelow.keySet(), queue -> hiddenBelow.getOrDefault(queue, 0L), retry)
-                && older.prepare(this, newStarts, retry);
-    }
-
-    /// Prepares `logBegins` for the record at `at`, in the manner of `prepareDeletion`.
-    public boolean prepareLogStart(long at, Runnable retry) throws IOException {
-        if (at < position) return true;
-        next.finishOrAbort();
-        long before = deleted.logStart();
-        preparedAt = at;
-        return runs.forRecord.prepare(this, deleted.deletedBelow(before), _ -> before, retry);
     }
 
     /// Returns the number of truncations, resets and lowered topic starts. Only these can make an older message a
@@ -327,42 +244,6 @@ public final class ConsumeQueues extends RunIndex {
         return starts.all();
     }
 
-    /// Applies the `LOG_START` record at `at`, which moves the log's start to `start`.
-    ///
-    /// Also cleans up after deleted topics. Their queues are dropped once all their messages lie below the previous
-    /// log start, because no replica has those messages any more.
-    public void logBegins(long start, long at) throws IOException {
-        if (at < position) return;
-        next.finishOrAbort();
-        boolean isNew = deleted.advanceTo(at);
-        // A rebuild begins with the checkpoint's log start, which is not the one that preceded this record.
-        long before = isNew || deleted.logStart() < start ? deleted.logStart() : 0;
-        Predicate<String> isKept = topic -> starts.beginsBelow(topic, before);
-        for (var queue : deleted.logBegins(start, before, isKept)) {
-            if (!isEmptyFrom(queue, before)) {
-                // The topic was recreated.
-                deleted.forgetDeletions(queue.key().topic(), before);
-                continue;
-            }
-            // Raise the initial offset of future queues even if this queue stays. Older versions drop it
-            // here, and all replicas must assign the same offsets.
-            if (isNew) deleted.raiseFloor(queue);
-            if (isKept.test(queue.key().topic())) continue;
-
-            pending -= queue.pendingCount();
-            deleted.drop(queue);
-            whenDropped.accept(queue.key(), queue.maxOffset());
-        }
-    }
-
-    private boolean isEmptyFrom(ConsumeQueue queue, long start) throws IOException {
-        try {
-            return queue.isEmptyFrom(start, runs);
-        } catch (DamagedRunException e) {
-            throw discard(e);
-        }
-    }
-
     @Override
     int unstoredCount() {
         return pending;
@@ -375,7 +256,7 @@ public final class ConsumeQueues extends RunIndex {
 
     @Override
     void account() {
-        if (position > preparedAt) runs.forRecord.clear();
+        queueStarts.forgetPassed();
         long working = unstoredBytes() + blocks.trimSpare(maxUnstoredBytes()) + cache.trim() + writerBytes();
         memory.set(queues.heapBytes() + runs.heapBytes(), working + runs.preparedBytes());
     }
@@ -446,7 +327,7 @@ public final class ConsumeQueues extends RunIndex {
         try {
             return Optional.ofNullable(queue.get(queueOffset, runs));
         } catch (DamagedRunException e) {
-            throw discard(e);
+            throw abortRead(e);
         }
     }
 
@@ -504,7 +385,7 @@ public final class ConsumeQueues extends RunIndex {
                 if (queue.minOffset() != before) ranges.changed(queue);
             }
         } catch (DamagedRunException e) {
-            throw discard(e);
+            throw abortRead(e);
         }
         runs.forDeletion.clear();
         if (!files.wouldDeleteBelow(below)) return;
@@ -513,12 +394,40 @@ public final class ConsumeQueues extends RunIndex {
         runs.dropClosed();
     }
 
-    /// Leaves a damaged index file to the next startup, and returns the exception that stops the node.
-    IOException discard(DamagedRunException found) throws IOException {
-        LOG.error("{}", found.getMessage());
-        // The node stops after this, so it may wait for the disk.
-        CachedReads.blockingStep(() -> damage.found(found));
-        return found;
+    /// Repairs damage from now on, instead of leaving it to the next startup: entries from `log`, and the rest
+    /// through `reindexer`.
+    public void repairWith(QueueRunRepair.Messages log, Reindexer reindexer) {
+        repair = new IndexRepair(this, run -> Optional.of(new EntryRepair(context, log, run)), reindexer);
+    }
+
+    @Override
+    void leaveToNextStart(DamagedRunException found) throws IOException {
+        damage.found(found);
+    }
+
+    @Override
+    void repaired(RunFile run) {
+        cache.clear();
+        super.repaired(run);
+    }
+
+    @Override
+    void dropFrom(RunFile damaged) throws IOException {
+        merger.abort();
+        next.abort();
+        files.dropFrom(damage.emptyOnDisk(damaged));
+        queues.removeIf(_ -> true);
+        pending = 0;
+        position = files.position();
+        rewindCount++;
+        runs.load(context.clock());
+        try {
+            queueStarts.hideUnserved();
+            deleteBelow(keptFrom);
+        } catch (DamagedRunException earlier) {
+            dropFrom(earlier.run());
+        }
+        older.refresh(queues.values());
     }
 
     @Override
@@ -529,7 +438,7 @@ public final class ConsumeQueues extends RunIndex {
         next.abort();
         for (var queue : queues.values()) queue.truncatePending(cut);
         boolean changed = files.position() > cut;
-        while (files.position() > cut) dropLast(cut);
+        while (files.position() > cut) new QueueTruncation(this, queues, runs, blocks).dropLast(cut);
         if (changed) files.fsyncNames();
         runs.dropClosed();
         queues.removeIf(queue -> queue.maxOffset() == 0);
@@ -539,31 +448,10 @@ public final class ConsumeQueues extends RunIndex {
         ranges.restart(queues.values());
         position = cut;
         rewindCount++;
-        for (var topic : undeleted) recomputeHidden(topic);
+        for (var topic : undeleted) queueStarts.recomputeHidden(topic);
         older.refresh(queues.values());
         // Flush now, because messages that have left the log could not be reindexed after a crash.
         if (files.position() < keptFrom) flush();
-    }
-
-    private void dropLast(long cut) throws IOException {
-        var run = files.runs().getLast();
-        try {
-            if (run.from() < cut && !fitsInMemory(run.dataBytes() / EntryLayout.BYTES)) {
-                shorten(run, cut);
-                return;
-            }
-            for (var queue : queues.values()) queue.dropExtent(run, cut, runs, blocks);
-        } catch (DamagedRunException e) {
-            throw discard(e);
-        }
-        files.dropLast();
-    }
-
-    private void shorten(RunFile run, long cut) throws IOException {
-        var content = new MergedQueues(queues, runs, List.of(run), cut, tuning);
-        var shorter = files.shortenLast(cut, content);
-        runs.added(shorter, content.pages());
-        for (var queue : queues.values()) if (queue.spans(run)) queue.shortened(runs.extent(queue, shorter));
     }
 
     /// Resets the index to empty at `start`, with the given end offsets, for a replica that installs a snapshot.

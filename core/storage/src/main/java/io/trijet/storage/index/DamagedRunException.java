@@ -3,8 +3,8 @@ package io.trijet.storage.index;
 
 import java.io.IOException;
 
-/// Thrown if a run of an index is damaged.
-final class DamagedRunException extends IOException {
+/// Thrown if a run of an index is damaged. When it leaves the index, opening that again repairs or drops the run.
+public final class DamagedRunException extends IOException {
     private static final long serialVersionUID = 1;
 
     private final transient RunFile run;
@@ -20,7 +20,7 @@ final class DamagedRunException extends IOException {
         this.isRepairable = isRepairable;
     }
 
-    /// Returns true if the damage is in consume queue entries, which `QueueRunRepair` can rewrite.
+    /// Returns true if the damage is in consume queue entries, which `EntryRepair` can rewrite.
     boolean isRepairable() {
         return isRepairable;
     }

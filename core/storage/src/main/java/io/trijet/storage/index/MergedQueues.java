@@ -95,7 +95,7 @@ final class MergedQueues implements RunFile.Content {
         private final CRC32C extentSum = new CRC32C();
 
         /// True if an entry of the current extent has no checksum of its own. Otherwise the extent's checksum
-        /// is ignored, as it is by readers, because `QueueRunRepair` does not update it.
+        /// is ignored, as it is by readers, because `EntryRepair` does not update it.
         private boolean needsExtentSum;
         /// The number of input files in whose tables the queue has been looked up.
         private int locatedCount;

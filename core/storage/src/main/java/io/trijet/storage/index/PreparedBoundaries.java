@@ -58,7 +58,7 @@ final class PreparedBoundaries {
                 progress.advance(batch.size());
             }
         } catch (DamagedRunException e) {
-            throw index.discard(e);
+            throw index.abortRead(e);
         }
     }
 
@@ -105,7 +105,7 @@ final class PreparedBoundaries {
             for (var boundary : batch) boundary.locate(runs);
             NestedReads.each(batch, QueueBoundary::search);
         } catch (DamagedRunException e) {
-            throw index.discard(e);
+            throw index.abortRead(e);
         }
     }
 

@@ -21,11 +21,11 @@ final class QueueDamage {
 
     /// Records the damage durably. The newest files cover little of the log, so they are never repaired.
     void found(DamagedRunException damage) throws IOException {
-        index.merger.abort();
+
         var all = index.files.runs();
         boolean isOld = all.indexOf(damage.run()) < all.size() - RunFiles.MAX_UNSYNCED;
         if (isOld && damage.isRepairable()) markers.add(damage.run());
-        else dropFrom(damage.run());
+        else emptyOnDisk(damage.run());
     }
 
     /// Gives up the files that are still marked at startup. Returns true if there were any: the index must then be
@@ -35,22 +35,23 @@ final class QueueDamage {
         var oldest = index.files.runs().stream()
                 .filter(run -> names.contains(run.name()))
                 .findFirst();
-        if (oldest.isPresent()) dropFrom(oldest.get());
+        if (oldest.isPresent()) emptyOnDisk(oldest.get());
         for (var name : names) markers.remove(name);
         return oldest.isPresent();
     }
 
-    /// Makes the next opening drop this file and all later ones. Preserves each queue's end offset as of the start
-    /// of that file, because offsets must never be reused.
-    private void dropFrom(RunFile run) throws IOException {
+    /// Makes the next opening drop this file and all later ones, and returns it. If an earlier file turns out to be
+    /// damaged too, it takes that instead. Preserves each queue's end offset as of the start of the file, because
+    /// offsets must never be reused.
+    RunFile emptyOnDisk(RunFile run) throws IOException {
         var lines = new ArrayList<QueueTable.Line>();
         try {
             for (var queue : queues.values())
                 lines.add(new QueueTable.Line(queue.key(), queue.offsetBefore(run, runs), 0, 0, 0));
         } catch (DamagedRunException earlier) {
-            dropFrom(earlier.run());
-            return;
+            return emptyOnDisk(earlier.run());
         }
         index.files.discard(run, QueueTable.write(lines));
+        return run;
     }
 }

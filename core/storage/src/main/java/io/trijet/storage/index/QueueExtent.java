@@ -153,7 +153,7 @@ final class QueueExtent {
         return new DamagedRunException(
                 run,
                 "index file queues/" + run.name() + " is damaged starting at queue offset " + firstOffset() + " (" + how
-                        + "): this node stops, and rebuilds the index from the log at its next start",
+                        + ")",
                 true);
     }
 }

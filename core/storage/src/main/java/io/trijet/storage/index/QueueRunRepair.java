@@ -1,24 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
-import io.trijet.storage.StartupProgress;
 import io.trijet.storage.StorageContext;
-import io.trijet.storage.index.DamagedEntries.Slot;
 import java.io.IOException;
-import java.lang.foreign.MemorySegment;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.function.BiConsumer;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Rewrites the damaged entries of a consume queue file in place, from the few records that they refer to.
+/// Repairs the consume queue files that `DamageMarkers` names, before the index is opened. Blocks.
 ///
-/// It runs at startup, before the index is opened. A file that it cannot repair keeps its marker, so
-/// `ConsumeQueues.open` drops it with all later files, and the log is indexed again from there. A crash repeats the
-/// repair.
+/// A file that it cannot repair keeps its marker, so `ConsumeQueues.open` drops it with all later files, and the log is
+/// indexed again from there. A crash repeats the repair.
 public final class QueueRunRepair {
     private static final Logger LOG = LoggerFactory.getLogger(QueueRunRepair.class);
 
@@ -42,7 +34,7 @@ public final class QueueRunRepair {
         this.log = log;
     }
 
-    /// Repairs the files in which the previous process found damaged entries.
+    /// Repairs the files in which a read that could not wait has found damaged entries.
     public void run() throws IOException {
         var disk = context.disk().directory(ConsumeQueues.DIRECTORY);
         var markers = new DamageMarkers(disk);
@@ -60,43 +52,12 @@ public final class QueueRunRepair {
 
     private void repairAndClose(RunFile run) throws IOException {
         try {
-            var slots = new DamagedEntries(context, run).find();
-            var entries = findInLog(slots);
-            for (var slot : slots) write(run, slot, entries.get(slot));
+            var repair = new EntryRepair(context, log, run);
+            do repair.read();
+            while (repair.write());
             run.file().fsync();
-            LOG.warn("index file repaired file=queues/{} entries={}", run.name(), slots.size());
         } finally {
             run.close();
         }
-    }
-
-    private Map<Slot, QueueEntry> findInLog(List<Slot> slots) throws IOException {
-        var wanted = new HashMap<Place, Slot>();
-        for (var slot : slots) wanted.put(new Place(slot.queue(), slot.queueOffset()), slot);
-        var found = new HashMap<Slot, QueueEntry>();
-        var progress = new StartupProgress(context.clock(), "repairing an index file", slots.size(), "entries");
-        long position = log.startPosition();
-        for (var slot : slots) {
-            position = Math.max(position, slot.firstRecord());
-            while (position <= slot.lastRecord() && !found.containsKey(slot)) {
-                int before = found.size();
-                position = log.read(position, (place, entry) -> {
-                    var match = wanted.get(place);
-                    if (match != null && match.mayBeAt(entry.record())) found.put(match, entry);
-                });
-                progress.advance(found.size() - before);
-            }
-        }
-        return found;
-    }
-
-    private void write(RunFile run, Slot slot, @Nullable QueueEntry found) throws IOException {
-        if (found == null && slot.firstRecord() >= log.startPosition())
-            throw new IOException("the log lacks offset " + slot.queueOffset() + " of queue " + slot.queue());
-        // The entry of an expired message is never served. Searches only need it to lie below the log's start.
-        var entry = found != null ? found : new QueueEntry(slot.firstRecord(), slot.firstRecord(), 0, 0);
-        var bytes = MemorySegment.ofArray(new byte[EntryLayout.BYTES]);
-        EntryLayout.write(bytes, 0, entry, slot.queueOffset());
-        run.file().write(RunFile.HEADER_BYTES + run.tableBytes() + slot.index() * EntryLayout.BYTES, bytes);
     }
 }

@@ -41,6 +41,10 @@ final class QueueRuns {
     /// Fills the empty `queues` from the index files. Each file lists all queues known when it was written. So a
     /// queue that is missing from one file was deleted, and a queue of the same name in a later file is a new one.
     void load(Clock clock) throws IOException {
+        dropClosed();
+        tables.clear();
+        forDeletion.clear();
+        forRecord.clear();
         if (files.runs().isEmpty()) return;
         for (var page : tables.pagesOf(files.runs().getLast()))
             for (var line : QueueTable.read(page)) queues.create(line.key(), line.firstOffset());

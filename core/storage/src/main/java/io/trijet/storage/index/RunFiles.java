@@ -39,6 +39,7 @@ final class RunFiles implements AutoCloseable {
     private final StorageContext context;
     private final Disk disk;
     private final int magic;
+    private final RunFile.Layout layout;
     private final Consumer<IOException> failed;
     private final ArrayList<RunFile> runs = new ArrayList<>();
     private final OpenRuns openRuns;
@@ -46,10 +47,12 @@ final class RunFiles implements AutoCloseable {
 
     private long nextSequence;
 
-    private RunFiles(StorageContext context, Disk disk, int magic, Consumer<IOException> failed) {
+    private RunFiles(
+            StorageContext context, Disk disk, int magic, RunFile.Layout layout, Consumer<IOException> failed) {
         this.context = context;
         this.disk = disk;
         this.magic = magic;
+        this.layout = layout;
         this.failed = failed;
         openRuns = new OpenRuns(disk, context.tuning());
         obsolete = new ObsoleteRuns(disk, context.lane(), failed);
@@ -58,12 +61,12 @@ final class RunFiles implements AutoCloseable {
     static RunFiles open(
             StorageContext context, String directory, int magic, RunFile.Layout layout, Consumer<IOException> failed)
             throws IOException {
-        var files = new RunFiles(context.withOwnScope(), context.disk().directory(directory), magic, failed);
-        files.openAll(directory, layout);
+        var files = new RunFiles(context.withOwnScope(), context.disk().directory(directory), magic, layout, failed);
+        files.openAll(directory);
         return files;
     }
 
-    private void openAll(String directory, RunFile.Layout layout) throws IOException {
+    private void openAll(String directory) throws IOException {
         var dropped = new ArrayList<String>();
         var replaced = new ArrayList<String>();
         disk.delete(DRAFT);
@@ -116,7 +119,7 @@ final class RunFiles implements AutoCloseable {
         disk.delete(name);
     }
 
-    /// Returns the context of the index, whose scope `close` closes.
+    /// Returns the context of the index, with a scope of its own.
     StorageContext context() {
         return context;
     }
@@ -236,6 +239,18 @@ final class RunFiles implements AutoCloseable {
         run.emptyOnDisk(disk, magic, emptyTable);
     }
 
+    /// Does what the next startup would do after `discard`: deletes the newer files, and opens the empty one.
+    void dropFrom(RunFile discarded) throws IOException {
+        while (!runs.getLast().equals(discarded)) dropLast();
+        obsolete.deleteNow();
+        disk.fsyncNames();
+        runs.removeLast().close();
+        var empty = RunFile.open(disk, magic, layout, discarded.name(), true)
+                .orElseThrow(() -> new IOException("the new index file " + discarded.name() + " cannot be read"));
+        runs.add(empty);
+        empty.limitBy(openRuns);
+    }
+
     /// Deletes the newest file. A crash before the next `fsyncNames` may bring it back.
     void dropLast() throws IOException {
         obsolete.deleteNow();
@@ -268,7 +283,7 @@ final class RunFiles implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        context.lane().close();
+
         for (var run : runs) run.close();
         runs.clear();
     }

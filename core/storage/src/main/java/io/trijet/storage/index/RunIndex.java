@@ -37,6 +37,7 @@ abstract class RunIndex implements LogIndex {
         merger = new RunMerger(context, files, this, failed);
         next = new PendingRun(this);
         position = files.position();
+        context.lane().whenClosed(this::release);
     }
 
     /// Returns the number of entries that have not been written to an index file yet.
@@ -139,6 +140,10 @@ abstract class RunIndex implements LogIndex {
 
     @Override
     public void close() {
+        context.lane().close();
+    }
+
+    private void release() {
 
         memory.close();
         try {

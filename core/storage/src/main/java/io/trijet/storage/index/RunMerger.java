@@ -106,6 +106,11 @@ final class RunMerger {
         return found;
     }
 
+    /// Lets a file be merged again whose damage was repaired.
+    void repaired(RunFile run) {
+        damaged.remove(run);
+    }
+
     /// Returns the number of index files that are being merged.
     int sourceCount() {
         return draft == null ? 0 : old.size();

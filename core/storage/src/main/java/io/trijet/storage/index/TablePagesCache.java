@@ -66,6 +66,11 @@ final class TablePagesCache {
         byUse.put(run, pages);
     }
 
+    void clear() {
+        byUse.clear();
+        heapBytes = 0;
+    }
+
     void dropClosed() {
         byUse.keySet().removeIf(RunFile::isClosed);
         heapBytes = byUse.values().stream().mapToLong(TablePages::heapBytes).sum();

@@ -42,7 +42,7 @@ public final class TimerCursor {
             passed = isInMemory ? inMemory : inFiles;
             return !isOver() && (isInMemory || index.isWaiting(files)) ? Optional.of(passed) : Optional.empty();
         } catch (DamagedRunException e) {
-            throw index.discard(e);
+            throw index.abortRead(e);
         }
     }
 
@@ -50,7 +50,7 @@ public final class TimerCursor {
     /// step.
     private TimerMerge files() {
         if (merge != null && runs.equals(index.runs())) return merge;
-        runs = List.copyOf(index.runs());
+        runs = index.runs();
         inFiles = TimerKey.FIRST;
         merge = new TimerMerge(runs, passed, index.tuning);
         return merge;

@@ -11,9 +11,9 @@ import io.trijet.environment.Tunable;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.index.TimerRun.Summary;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// The code that delivers messages takes the due timers. A timer that was taken remains pending until its mark arrives
 /// from the log.
-public final class TimerIndex extends RunIndex {
+public final class TimerIndex extends RepairableIndex {
     private static final Logger LOG = LoggerFactory.getLogger(TimerIndex.class);
     private static final String DIRECTORY = "timers";
     private static final int MAGIC = 0x54524A54;
@@ -41,7 +41,7 @@ public final class TimerIndex extends RunIndex {
     /// The heap size of a `TimerKey` in a `TreeSet`.
     private static final int KEY_HEAP_BYTES = 56;
 
-    private final ArrayList<TimerRun> runs = new ArrayList<>();
+    private final TimerRuns runs = new TimerRuns(files, tuning);
     /// The timers that are only in memory and have not been taken for delivery.
     private final TreeSet<TimerKey> inMemory = new TreeSet<>();
     /// The tombstones to write to the next index file. Each cancels a completed timer that is stored in an earlier
@@ -68,7 +68,7 @@ public final class TimerIndex extends RunIndex {
     private TimerIndex(RunFiles files, IndexConfig config, IndexMemory memory, Consumer<IOException> failed)
             throws IOException {
         super(files, config, memory, TimerRun.BYTES, failed);
-        for (var file : files.runs()) runs.add(new TimerRun(file));
+
         restore();
     }
 
@@ -83,33 +83,26 @@ public final class TimerIndex extends RunIndex {
 
     @Override
     RunFile.Content merged(List<RunFile> old) {
-        var merged = runs.stream().filter(run -> old.contains(run.file())).toList();
-        boolean hasOlder = runs.getFirst() != merged.getFirst();
-        return new MergedTimers(
-                new TimerMerge(merged, tuning), hasOlder, merged.getLast().summary(), tuning);
+        return runs.merged(old);
     }
 
     @Override
     void replaced(List<RunFile> old, RunFile file) throws IOException {
-        int at = 0;
-        while (!old.contains(runs.get(at).file())) at++;
-        runs.removeIf(run -> old.contains(run.file()));
-        runs.add(at, new TimerRun(file));
-        raiseFloors();
+        runs.refresh();
         readAgainFrom(passed);
     }
 
     /// Discards the in-memory state and reloads it from the index files.
-    private void restore() {
+    private void restore() throws IOException {
+        runs.reload();
         inMemory.clear();
         marks.clear();
         taken.clear();
-        var summary = runs.isEmpty() ? Summary.NOTHING : runs.getLast().summary();
+        var summary = runs.newestSummary();
         position = files.position();
         begin = summary.begin();
         pending = summary.pending();
-        runs.forEach(TimerRun::lowerFloor);
-        raiseFloors();
+
         readAgainFrom(TimerKey.FIRST);
         whenReset.run();
     }
@@ -117,14 +110,6 @@ public final class TimerIndex extends RunIndex {
     /// Sets the listener that is called after the index is truncated or reset.
     public void whenReset(Runnable listener) {
         whenReset = listener;
-    }
-
-    private void raiseFloors() {
-        var highest = TimerKey.FIRST;
-        for (var run : runs.reversed()) {
-            run.raiseFloor(highest);
-            highest = run.floor();
-        }
     }
 
     private void readAgainFrom(TimerKey key) {
@@ -187,7 +172,9 @@ public final class TimerIndex extends RunIndex {
     void account() {
         long cursors = pending == 0
                 ? 0
-                : (long) (runs.size() + merger.sourceCount()) * tuning.get(TimerMerge.WINDOW_ENTRIES) * TimerRun.BYTES;
+                : (long) (files.runs().size() + merger.sourceCount())
+                        * tuning.get(TimerMerge.WINDOW_ENTRIES)
+                        * TimerRun.BYTES;
         memory.set(0, unstoredBytes() + (long) taken.size() * KEY_HEAP_BYTES + cursors);
     }
 
@@ -210,8 +197,7 @@ public final class TimerIndex extends RunIndex {
 
     @Override
     void written(RunFile run) throws IOException {
-        runs.add(new TimerRun(run));
-        raiseFloors();
+        runs.refresh();
         readAgainFrom(inMemory.isEmpty() ? passed : inMemory.first());
         inMemory.clear();
         marks.clear();
@@ -233,7 +219,7 @@ public final class TimerIndex extends RunIndex {
     private boolean findFirstWaiting(int maxEntries) throws IOException {
         if (first != null) return true;
         try {
-            if (merge == null) merge = new TimerMerge(runs, passed, tuning);
+            if (merge == null) merge = runs.from(passed);
             for (int looked = 0; looked < maxEntries; looked++) {
                 if (!merge.next()) {
                     first = TimerKey.LAST;
@@ -247,7 +233,7 @@ public final class TimerIndex extends RunIndex {
             }
             return false;
         } catch (DamagedRunException e) {
-            throw discard(e);
+            throw abortRead(e);
         }
     }
 
@@ -297,12 +283,9 @@ public final class TimerIndex extends RunIndex {
 
     private boolean isLeftInFiles(TimerKey key) throws IOException {
         try {
-            // Neither the timer nor its mark can be in a file that ends before its message.
-            int oldest = Bisection.first(runs, run -> run.file().to() > key.position());
-            var found = new TimerMerge(runs.subList(oldest, runs.size()), key, tuning);
-            return found.next() && found.key().equals(key) && isWaiting(found);
+            return runs.at(key).filter(this::isWaiting).isPresent();
         } catch (DamagedRunException e) {
-            throw discard(e);
+            throw abortRead(e);
         }
     }
 
@@ -361,7 +344,7 @@ public final class TimerIndex extends RunIndex {
     }
 
     List<TimerRun> runs() {
-        return runs;
+        return runs.list();
     }
 
     /// Returns the in-memory timers, not yet taken for delivery, whose messages are below the position `limit`.
@@ -378,7 +361,7 @@ public final class TimerIndex extends RunIndex {
         if (position < below) resetTo(below);
         if (files.wouldDeleteBelow(below)) merger.abort();
         files.deleteBelow(below);
-        if (runs.removeIf(run -> run.file().isClosed())) readAgainFrom(passed);
+        if (runs.refresh()) readAgainFrom(passed);
     }
 
     @Override
@@ -392,15 +375,12 @@ public final class TimerIndex extends RunIndex {
     }
 
     private void dropRunsAfter(long cut) throws IOException {
-        if (!runs.isEmpty() && runs.getFirst().file().to() > cut) {
-            resetTo(Math.min(cut, runs.getFirst().file().from()));
+        if (!files.runs().isEmpty() && files.runs().getFirst().to() > cut) {
+            resetTo(Math.min(cut, files.runs().getFirst().from()));
             return;
         }
         boolean changed = files.position() > cut;
-        while (files.position() > cut) {
-            runs.removeLast();
-            files.dropLast();
-        }
+        while (files.position() > cut) files.dropLast();
         if (changed) files.fsyncNames();
         restore();
     }
@@ -408,25 +388,28 @@ public final class TimerIndex extends RunIndex {
     /// Resets the index to empty at `start`.
     public void resetTo(long start) throws IOException {
         merger.abort();
-        runs.clear();
+
         var nothing = new Summary(0, start, TimerKey.FIRST);
         files.resetTo(start, new PendingTimers(new TreeSet<>(), new TreeSet<>(), nothing));
-        for (var file : files.runs()) runs.add(new TimerRun(file));
+
         restore();
     }
 
-    /// Marks the damaged index file and all later ones to be rebuilt from the log at the next startup.
-    IOException discard(DamagedRunException damage) throws IOException {
-        LOG.error("{}", damage.getMessage());
+    /// Repairs damage from now on, through `reindexer`, instead of leaving it to the next startup.
+    public void repairWith(Reindexer reindexer) {
+        repair = new IndexRepair(this, _ -> Optional.empty(), reindexer);
+    }
+
+    @Override
+    void leaveToNextStart(DamagedRunException damage) throws IOException {
+        var before = runs.summaryBefore(damage.run()).orElse(new Summary(0, begin, TimerKey.FIRST));
+        files.discard(damage.run(), TimerRun.table(0, before));
+    }
+
+    @Override
+    void dropFrom(RunFile damaged) throws IOException {
         merger.abort();
-        var before = new Summary(0, begin, TimerKey.FIRST);
-        for (var run : runs) {
-            if (run.file().equals(damage.run())) break;
-            before = run.summary();
-        }
-        var table = TimerRun.table(0, before);
-        // The node stops after this, so it may wait for the disk.
-        CachedReads.blockingStep(() -> files.discard(damage.run(), table));
-        return damage;
+        dropRunsAfter(damaged.from());
+        deleteBelow(keptFrom);
     }
 }

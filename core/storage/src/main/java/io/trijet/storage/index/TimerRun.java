@@ -92,12 +92,6 @@ final class TimerRun {
         return floor;
     }
 
-    /// Resets `floor`, the key below which all timers are completed, to the value stored in this file. A higher
-    /// value came from newer index files, which a log truncation may have deleted.
-    void lowerFloor() {
-        floor = summary.floor;
-    }
-
     /// Raises the floor (the key below which all timers are completed) to `known`, the floor of a newer index file,
     /// if that is higher.
     void raiseFloor(TimerKey known) {

@@ -48,7 +48,7 @@ public final class TimerScan {
                 if (passed.position() < limit && index.isWaiting(reader)) found.add(passed);
             }
         } catch (DamagedRunException e) {
-            throw index.discard(e);
+            throw index.abortRead(e);
         }
     }
 
@@ -62,7 +62,7 @@ public final class TimerScan {
     private TimerMerge reader() {
         var known = merge;
         if (known != null && runs.equals(index.runs())) return known;
-        runs = List.copyOf(index.runs());
+        runs = index.runs();
         var begun = new TimerMerge(runs, passed, index.tuning);
         merge = begun;
         return begun;

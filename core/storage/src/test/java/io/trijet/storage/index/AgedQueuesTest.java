@@ -127,7 +127,7 @@ final class AgedQueuesTest {
         queueCount = 70;
         try (var queues = open(70_000)) {
             feed(queues, 69_000);
-            if (hasTopicStart) queues.topicBegins("orders", 3_012_300, queues.position());
+            if (hasTopicStart) queues.starts().topicBegins("orders", 3_012_300, queues.position());
             for (int i = 0; i <= RunFiles.MAX_UNSYNCED; i++) {
                 feed(queues, 69_001 + i);
                 queues.flush();
@@ -166,19 +166,21 @@ final class AgedQueuesTest {
         sizes.put("EntryCache.SLOTS", 1);
         var queues = open(1000);
         feed(queues, 1500);
-        queues.topicDeleted("orders", 150_000);
+        queues.starts().topicDeleted("orders", 150_000);
         feed(queues, 4500);
-        queues.logBegins(170_000, 450_000);
+        queues.starts().logBegins(170_000, 450_000);
         evict();
 
         for (long start : List.of(250_000L, 330_000L, 120_000L)) {
             prepareThen(
-                    retry -> queues.prepareTopicStarts(Map.of("orders", start), 450_000, retry),
-                    () -> queues.topicBegins("orders", start, 450_000));
+                    retry -> queues.starts().prepareTopicStarts(Map.of("orders", start), 450_000, retry),
+                    () -> queues.starts().topicBegins("orders", start, 450_000));
             world.runFor(SECOND);
             assertBeginsAt(queues, Math.max(1500, (int) start / 100));
         }
-        prepareThen(retry -> queues.prepareLogStart(450_000, retry), () -> queues.logBegins(200_000, 450_000));
+        prepareThen(
+                retry -> queues.starts().prepareLogStart(450_000, retry),
+                () -> queues.starts().logBegins(200_000, 450_000));
         world.runFor(SECOND);
 
         assertThat(queues.logStart()).isEqualTo(200_000);
@@ -194,8 +196,8 @@ final class AgedQueuesTest {
         evict();
 
         prepareThen(
-                retry -> queues.prepareTopicStarts(Map.of("orders", 5L), 200_000, retry),
-                () -> queues.topicBegins("orders", 5, 200_000));
+                retry -> queues.starts().prepareTopicStarts(Map.of("orders", 5L), 200_000, retry),
+                () -> queues.starts().topicBegins("orders", 5, 200_000));
         world.runFor(SECOND);
 
         assertBeginsAt(queues, 7 * queueCount);
@@ -273,12 +275,12 @@ final class AgedQueuesTest {
     void the_oldest_message_is_unknown_until_it_is_loaded_and_after_older_ones_reappear() throws IOException {
         var queues = open(1000);
         feed(queues, 3500);
-        queues.topicBegins("orders", 123_400, 350_000);
+        queues.starts().topicBegins("orders", 123_400, 350_000);
         var oldest = new OldestMessage(queues, _ -> true);
         var bounds = new ArrayList<Long>();
 
         for (int i = 0; i < 4; i++) {
-            if (i == 2) queues.topicBegins("orders", 700, 350_000);
+            if (i == 2) queues.starts().topicBegins("orders", 700, 350_000);
             prepareThen(_ -> true, () -> bounds.add(oldest.lowerBound()));
             evict();
         }

@@ -429,7 +429,7 @@ final class ConsumeQueuesTest {
     void a_queue_whose_unwritten_entries_are_all_hidden_begins_at_any_offset() throws IOException {
         var queues = open();
         feed(queues, 1);
-        queues.topicDeleted(key(0).topic(), 100);
+        queues.starts().topicDeleted(key(0).topic(), 100);
 
         queues.append(key(0), 7, entry(2));
         queues.fedTo(300);

@@ -54,12 +54,12 @@ final class DeletedQueuesTest {
     }
 
     private void delete(ConsumeQueues queues, String topic) throws IOException {
-        queues.topicDeleted(topic, next);
+        queues.starts().topicDeleted(topic, next);
         queues.fedTo(next += 100);
     }
 
     private void beginLogAt(ConsumeQueues queues, long start) throws IOException {
-        queues.logBegins(start, next);
+        queues.starts().logBegins(start, next);
         queues.fedTo(next += 100);
         world.runFor(Duration.ofSeconds(1).toNanos());
         queues.deleteBelow(start);
@@ -86,7 +86,7 @@ final class DeletedQueuesTest {
     void a_deleted_topic_raises_the_floors_at_the_same_record_whether_or_not_it_outlives_the_log() throws IOException {
         var plain = open("group-0");
         var kept = open("group-1");
-        kept.topicBegins("T", 0, next);
+        kept.starts().topicBegins("T", 0, next);
         for (var queues : List.of(plain, kept)) {
             send(queues, "T");
             delete(queues, "T");
@@ -101,7 +101,7 @@ final class DeletedQueuesTest {
     void the_messages_of_a_recreated_topic_raise_no_floor() throws IOException {
         var plain = open("group-0");
         var kept = open("group-1");
-        kept.topicBegins("T", 0, next);
+        kept.starts().topicBegins("T", 0, next);
         for (var queues : List.of(plain, kept)) {
             send(queues, "T");
             delete(queues, "T");
@@ -164,7 +164,7 @@ final class DeletedQueuesTest {
     @Test
     void a_recreated_topic_keeps_its_idle_queues_for_as_long_as_it_outlives_the_log() throws IOException {
         var queues = open();
-        queues.topicBegins("T", 0, next);
+        queues.starts().topicBegins("T", 0, next);
         var sizes = new ArrayList<Integer>();
         for (int round = 0; round < 3; round++) {
             delete(queues, "T");
@@ -176,7 +176,7 @@ final class DeletedQueuesTest {
         }
         assertThat(sizes).containsOnly(sizes.getFirst());
 
-        queues.topicBegins("T", TopicStarts.OF_THE_LOG, next);
+        queues.starts().topicBegins("T", TopicStarts.OF_THE_LOG, next);
         beginLogAt(queues, next);
 
         assertThat(queues.ranges()).isEmpty();
@@ -213,7 +213,7 @@ final class DeletedQueuesTest {
         var other = open("group-1");
         other.resetTo(start, ends);
 
-        other.logBegins(start, start);
+        other.starts().logBegins(start, start);
 
         assertThat(floors(other)).containsOnly(0L).isEqualTo(floors(first));
         assertThat(other.maxOffsets()).isEqualTo(first.maxOffsets());
@@ -226,7 +226,7 @@ final class DeletedQueuesTest {
         send(queues, "T");
         delete(queues, "T");
         long cut = next;
-        queues.logBegins(100, cut + 1000);
+        queues.starts().logBegins(100, cut + 1000);
         queues.fedTo(cut + 1100);
         queues.truncateAfter(cut);
 
@@ -241,7 +241,7 @@ final class DeletedQueuesTest {
         var queues = open();
         var key = new QueueKey("T", 0);
         for (int i = 0; i < 5; i++) send(queues, "T");
-        queues.logBegins(next, next);
+        queues.starts().logBegins(next, next);
         queues.append(key, 40, new QueueEntry(next, next + 32, 60, 0));
         queues.fedTo(next += 100);
         queues.flush();

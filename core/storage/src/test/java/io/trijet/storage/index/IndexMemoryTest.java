@@ -113,7 +113,7 @@ final class IndexMemoryTest {
         assertThat(second.admit(key(20_000), budget::heapBytes)).isFalse();
         assertThat(second.admit(key(0), budget::heapBytes)).as("has a message").isTrue();
         assertThat(first.admit(key(1), budget::heapBytes)).as("is expected").isTrue();
-        first.topicDeleted(key(0).topic(), 0);
+        first.starts().topicDeleted(key(0).topic(), 0);
         first.fedTo(100);
         assertThat(second.admit(key(20_000), () -> budget.heapBytes() / 2))
                 .as("with a smaller replica")
@@ -130,11 +130,11 @@ final class IndexMemoryTest {
         var stored = new ArrayList<QueueEntry>();
         for (int round = 0; round < 12; round++) {
             var deleted = key(8 * round).topic();
-            queues.topicDeleted(deleted, queues.position());
+            queues.starts().topicDeleted(deleted, queues.position());
             stored.removeIf(entry -> key(entry.tagHash()).topic().equals(deleted));
             for (int i = 0; i < 2; i++) {
                 queues.fedTo(queues.position() + 100);
-                queues.logBegins(queues.position(), queues.position());
+                queues.starts().logBegins(queues.position(), queues.position());
             }
             for (int i = 0; i < 1_000; i++) stored.add(append(queues, random.nextInt(400)));
             world.runFor(Duration.ofSeconds(5).toNanos());

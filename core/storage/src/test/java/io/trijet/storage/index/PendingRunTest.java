@@ -46,7 +46,7 @@ final class PendingRunTest {
         var directory = node.disk().directory("queues");
         ConsumeQueuesTest.feed(queues, 12_000);
         node.disk().capacity(0);
-        queues.logBegins(0, queues.position());
+        queues.starts().logBegins(0, queues.position());
         assertThat(directory.names()).isEmpty();
         ConsumeQueuesTest.feed(queues, 13_000);
         ConsumeQueuesTest.assertHolds(queues, 0, 13_000);

@@ -57,7 +57,8 @@ final class RenewedTopicsTest {
         for (int i = (int) (queues().position() / RECORD_BYTES); i < log.size(); i++) {
             long at = (long) i * RECORD_BYTES;
             var written = log.get(i);
-            if (written.isDeletion()) queues().topicDeleted(written.queue().topic(), at);
+            if (written.isDeletion())
+                queues().starts().topicDeleted(written.queue().topic(), at);
             else queues().append(written.queue(), sent(written.queue(), i), new QueueEntry(at, at + 32, 60, i));
             queues().fedTo(at + RECORD_BYTES);
         }

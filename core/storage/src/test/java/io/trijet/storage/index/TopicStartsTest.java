@@ -34,7 +34,7 @@ final class TopicStartsTest {
     void a_start_hides_what_lies_before_it_also_after_a_restart() throws IOException {
         var queues = open();
         ConsumeQueuesTest.feed(queues, 40);
-        queues.topicBegins(QUEUE.topic(), 1100, 4000);
+        queues.starts().topicBegins(QUEUE.topic(), 1100, 4000);
         assertThat(queues.minOffset(QUEUE)).isEqualTo(3);
         assertThat(queues.get(QUEUE, 2)).isEmpty();
         ConsumeQueuesTest.feed(queues, 60);
@@ -53,9 +53,9 @@ final class TopicStartsTest {
     void what_was_hidden_stays_hidden_once_the_topic_has_no_start_of_its_own() throws IOException {
         var queues = open();
         ConsumeQueuesTest.feed(queues, 40);
-        queues.topicBegins(QUEUE.topic(), 1100, 4000);
+        queues.starts().topicBegins(QUEUE.topic(), 1100, 4000);
         queues.deleteBelow(1500);
-        queues.topicBegins(QUEUE.topic(), TopicStarts.OF_THE_LOG, 4000);
+        queues.starts().topicBegins(QUEUE.topic(), TopicStarts.OF_THE_LOG, 4000);
         assertThat(queues.topicStarts()).isEmpty();
         assertThat(queues.minOffset(QUEUE)).isEqualTo(3);
     }
@@ -65,13 +65,13 @@ final class TopicStartsTest {
     void a_deletion_that_is_truncated_and_indexed_again_leaves_the_same_start() throws IOException {
         var queues = open();
         ConsumeQueuesTest.feed(queues, 40);
-        queues.topicBegins(QUEUE.topic(), 100, 4000);
-        queues.topicDeleted(QUEUE.topic(), 4100);
+        queues.starts().topicBegins(QUEUE.topic(), 100, 4000);
+        queues.starts().topicDeleted(QUEUE.topic(), 4100);
         queues.fedTo(4200);
         queues.flush();
 
         queues.truncateAfter(4100);
-        queues.topicDeleted(QUEUE.topic(), 4100);
+        queues.starts().topicDeleted(QUEUE.topic(), 4100);
         assertThat(queues.topicStart(QUEUE.topic())).isEqualTo(4100);
     }
 
@@ -79,8 +79,8 @@ final class TopicStartsTest {
     void a_deleted_topic_keeps_nothing_for_the_next_of_its_name() throws IOException {
         var queues = open();
         ConsumeQueuesTest.feed(queues, 40);
-        queues.topicBegins(QUEUE.topic(), 100, 4000);
-        queues.topicDeleted(QUEUE.topic(), 4000);
+        queues.starts().topicBegins(QUEUE.topic(), 100, 4000);
+        queues.starts().topicDeleted(QUEUE.topic(), 4000);
         assertThat(queues.topicStart(QUEUE.topic())).isEqualTo(4000);
     }
 }

@@ -83,7 +83,7 @@ final class ManyKeptQueuesTest {
         try (var queues =
                 ConsumeQueues.open(context, IndexConfig.DEFAULT, IndexMemory.standalone(), Assertions::fail)) {
             queues.resetTo(END, ends);
-            queues.topicBegins("audit", 0, END);
+            queues.starts().topicBegins("audit", 0, END);
             queues.setOlderMessages(entries);
             var order = new CopyOrder(queues, wanted, END, Tuning.STANDARD);
             for (int i = 0; i < 25 * queueCount; i++) {
