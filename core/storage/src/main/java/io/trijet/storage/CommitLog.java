@@ -168,11 +168,6 @@ public final class CommitLog implements Log {
     }
 
     @Override
-    public boolean isOpen() {
-        return context.lane().isOpen();
-    }
-
-    @Override
     public long end() {
         return tail.end();
     }

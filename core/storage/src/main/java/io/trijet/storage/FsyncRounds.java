@@ -120,7 +120,6 @@ final class FsyncRounds {
     }
 
     private void fsynced(Segment segment, long until) {
-
         segment.fsynced(until);
         long contiguous = contiguousEnd();
         Optional<LogPoint> reached = Optional.empty();

@@ -22,9 +22,6 @@ public interface Log extends AutoCloseable {
     /// Returns the position of the first byte that retention has kept (RocketMQ: `minPhyOffset`).
     long startPosition();
 
-    /// Returns false once the log is closed and can no longer be read or modified.
-    boolean isOpen();
-
     /// Returns the position after the last appended byte (RocketMQ: `maxPhyOffset`).
     long end();
 

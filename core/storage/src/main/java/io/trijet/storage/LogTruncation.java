@@ -99,7 +99,6 @@ final class LogTruncation {
     }
 
     void close() throws IOException {
-
         if (copy != null) copy.close();
         copy = null;
     }

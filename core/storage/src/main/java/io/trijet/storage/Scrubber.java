@@ -122,7 +122,6 @@ final class Scrubber {
     }
 
     void start() {
-
         long delay = Math.min(INITIAL_DELAY_NANOS, config.passEvery().toNanos());
         logSchedule.dueNanos = includedSchedule.dueNanos = context.clock().nanos() + delay;
         job.wake();
@@ -167,9 +166,9 @@ final class Scrubber {
         var walking = finder;
         if (walking != null && isUrgent) return checkLog(walking, now);
         boolean isIncludedTurn = includedSchedule.isRunning && (walking == null || !hadIncludedTurn);
-        long pauseNanos = isIncludedTurn || included.hasSuspects()
-                ? checkIncluded(now)
-                : walking != null ? checkLog(walking, now) : idleNanos(now);
+        long pauseNanos;
+        if (isIncludedTurn || included.hasSuspects()) pauseNanos = checkIncluded(now);
+        else pauseNanos = walking != null ? checkLog(walking, now) : idleNanos(now);
         // A step that met a cold read keeps its turn, so that it reads what was loaded.
         hadIncludedTurn = isIncludedTurn;
         return pauseNanos;

@@ -44,7 +44,6 @@ final class SealTimesWriter {
     }
 
     private void commit(LogHistory.Version version) throws IOException {
-
         if (version.saveCount() == history.version().saveCount()) {
             context.disk().rename(TEMPORARY, LogHistory.NAME);
             context.disk().fsyncNames(context.lane(), Fsynced.then(() -> {}, failed));
@@ -60,7 +59,6 @@ final class SealTimesWriter {
     }
 
     void close() throws IOException {
-
         if (copy != null) discard();
     }
 }

@@ -53,6 +53,7 @@ public final class ConsumeQueues extends RepairableIndex {
     private ObjLongConsumer<QueueKey> whenBegun = (_, _) -> {};
     /// The position below which the log was deleted.
     long keptFrom;
+
     long rewindCount;
     /// The number of entries that have not been written to an index file yet.
     int pending;

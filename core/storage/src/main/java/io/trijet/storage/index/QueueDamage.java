@@ -21,7 +21,6 @@ final class QueueDamage {
 
     /// Records the damage durably. The newest files cover little of the log, so they are never repaired.
     void found(DamagedRunException damage) throws IOException {
-
         var all = index.files.runs();
         boolean isOld = all.indexOf(damage.run()) < all.size() - RunFiles.MAX_UNSYNCED;
         if (isOld && damage.isRepairable()) markers.add(damage.run());

@@ -283,7 +283,6 @@ final class RunFiles implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-
         for (var run : runs) run.close();
         runs.clear();
     }

@@ -86,7 +86,6 @@ abstract class RunIndex implements LogIndex {
 
     @Override
     public void trim() throws IOException {
-
         if (unstoredBytes() > maxUnstoredBytes()) {
             next.finishOrAbort();
             if (isRunDue()) begin();
@@ -143,8 +142,8 @@ abstract class RunIndex implements LogIndex {
         context.lane().close();
     }
 
+    /// Frees the memory and the files when the scope closes.
     private void release() {
-
         memory.close();
         try {
             merger.stop();

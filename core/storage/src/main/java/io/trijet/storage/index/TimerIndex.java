@@ -68,7 +68,6 @@ public final class TimerIndex extends RepairableIndex {
     private TimerIndex(RunFiles files, IndexConfig config, IndexMemory memory, Consumer<IOException> failed)
             throws IOException {
         super(files, config, memory, TimerRun.BYTES, failed);
-
         restore();
     }
 
@@ -102,7 +101,6 @@ public final class TimerIndex extends RepairableIndex {
         position = files.position();
         begin = summary.begin();
         pending = summary.pending();
-
         readAgainFrom(TimerKey.FIRST);
         whenReset.run();
     }
@@ -388,10 +386,8 @@ public final class TimerIndex extends RepairableIndex {
     /// Resets the index to empty at `start`.
     public void resetTo(long start) throws IOException {
         merger.abort();
-
         var nothing = new Summary(0, start, TimerKey.FIRST);
         files.resetTo(start, new PendingTimers(new TreeSet<>(), new TreeSet<>(), nothing));
-
         restore();
     }
 

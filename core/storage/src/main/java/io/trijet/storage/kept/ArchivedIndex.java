@@ -86,7 +86,6 @@ final class ArchivedIndex {
         archive.get(archived.object(), position, bytes, download, new ObjectStorage.Callback<>() {
             @Override
             public void completed(MemorySegment result) {
-
                 try {
                     if (result.byteSize() == bytes) next.accept(result);
                     else fail("it ends prematurely at " + (position + result.byteSize()));

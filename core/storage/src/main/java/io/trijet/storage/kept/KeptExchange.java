@@ -103,7 +103,6 @@ public final class KeptExchange {
 
     /// Creates the exchange. `failed` is called once if the disk fails: the node must then stop.
     public KeptExchange(CommitLog log, KeptMessages kept, Shard shard, Consumer<IOException> failed) {
-
         this.log = log;
         this.kept = kept;
         this.shard = shard;

@@ -203,7 +203,6 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
     /// `added` runs after that.
     void add(long sequence, KeptHeader header, long from, Consumer<Set<String>> changed, Runnable added)
             throws IOException {
-
         if (directory.isCleared(sequence)) {
             directory.discard(KeptFile.name(sequence));
             added.run();

@@ -91,7 +91,6 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
         this.log = log;
         this.queues = queues;
         this.kept = kept;
-
         sources = new KeptCopy.Sources(log, queues, kept, KeptCopy.Sizes.of(segmentBytes, context.tuning()));
         copier = new KeptCopier(context, sources, new Obstacles(), failed);
         expiry = new KeptSweep(context, kept, 0, this::deleteExpired);
@@ -278,7 +277,6 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
 
     @Override
     public void close() {
-
         drop();
         kept.close();
     }

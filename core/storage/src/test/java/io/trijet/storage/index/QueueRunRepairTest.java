@@ -4,12 +4,14 @@ package io.trijet.storage.index;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trijet.environment.CachedReads;
 import io.trijet.environment.NodeId;
 import io.trijet.storage.StorageContext;
 import io.trijet.world.SimulatedNetwork;
 import io.trijet.world.SimulatedNode;
 import io.trijet.world.World;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -127,6 +129,36 @@ final class QueueRunRepairTest {
         assertThat(queues.position()).isZero();
         ConsumeQueuesTest.feed(queues, 900);
         ConsumeQueuesTest.assertHolds(queues, 0, 900);
+    }
+
+    @Test
+    void a_running_index_drops_a_file_that_is_damaged_again_and_again() throws IOException {
+        var queues = open();
+        var drops = new ArrayList<CachedReads.Step<IOException>>();
+        queues.repairWith(new ImaginedLog(), drops::add);
+        var original = file();
+
+        for (int i = 0; i < IndexRepair.MAX_REWRITES; i++) {
+            damageAndRead(queues);
+            assertThat(file()).isEqualTo(original);
+        }
+        assertThat(drops).isEmpty();
+        damageAndRead(queues);
+
+        assertThat(drops).hasSize(1);
+    }
+
+    private void damageAndRead(ConsumeQueues queues) {
+        node.disk().directory("queues").rot(RunFile.name(0), file().length - 1L, 1);
+        node.lane("a").post(() -> {
+            try {
+                assertThat(CachedReads.ifCached(() -> queues.get(ConsumeQueuesTest.key(99), 19)))
+                        .isEmpty();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+        world.runFor(1_000_000_000);
     }
 
     @Test
