@@ -371,19 +371,20 @@ public final class ConsumerWorld {
 
     /// Sends a batch whose messages have the properties that the function returns for their bodies.
     public Frame sendBatch(String topic, int queueId, List<String> bodies, UnaryOperator<String> properties) {
-        var parts =
-                bodies.stream().map(body -> part(body, properties.apply(body))).toList();
-        var whole = new java.io.ByteArrayOutputStream();
-        parts.forEach(whole::writeBytes);
-        var fields = sendFields(topic, queueId, "", true);
-        var answer = ask(
-                leader(),
-                connect(),
-                RequestCode.SEND_BATCH_MESSAGE,
-                fields,
-                MemorySegment.ofArray(whole.toByteArray()));
+        var answer = ask(leader(), connect(), RequestCode.SEND_BATCH_MESSAGE, sendFields(topic, queueId, "", true), batch(bodies, properties));
         if (answer.code() != 0) throw new AssertionError(answer.code() + " " + answer.remark());
         return answer;
+    }
+
+    /// Sends a batch to queue 0 like `sendBatch`, without waiting for the response.
+    public int postBatch(Node node, ClientLine line, String topic, List<String> bodies, UnaryOperator<String> properties) {
+        return post(node, line, RequestCode.SEND_BATCH_MESSAGE, sendFields(topic, 0, "", true), batch(bodies, properties));
+    }
+
+    private static MemorySegment batch(List<String> bodies, UnaryOperator<String> properties) {
+        var whole = new java.io.ByteArrayOutputStream();
+        for (var body : bodies) whole.writeBytes(part(body, properties.apply(body)));
+        return MemorySegment.ofArray(whole.toByteArray());
     }
 
     private static byte[] part(String body, String properties) {

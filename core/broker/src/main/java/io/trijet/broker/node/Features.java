@@ -54,7 +54,7 @@ final class Features {
         if (context.isFirst()) features.addAll(ControllerAssembly.of(services, groups, deletions));
         else features.add(new DeletedStateCleaner(context, state.topics(), state.changes(), absenceCheck(services)));
         features.addAll(ConsumerFeatures.of(services, groups, retries));
-        features.add(new SendHandler(sendSteps, retries));
+        features.add(new SendHandler(context, services.leadership(), sendSteps, retries));
         return features;
     }
 

@@ -9,9 +9,9 @@ import io.trijet.storage.index.QueueKey;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The messages of a valid send, which take `bytes` in the log. They are destined for queue `queueId` of the accepted
-/// topic, but a delayed or half message is first stored in a system topic.
-record AcceptedSend(Decision.Accept accept, int queueId, List<MessageDraft> drafts, long bytes) {
+/// A valid send of `count` messages, which take `bytes` in the log. They are destined for queue `queueId` of the
+/// accepted topic, but a delayed or half message is stored in a system topic until then. `message` is one of them.
+record AcceptedSend(Decision.Accept accept, int queueId, MessageDraft message, int count, long bytes) {
     /// Returns the queue from which consumers will receive the messages.
     QueueKey destination() {
         return new QueueKey(accept.topic().name(), queueId);
@@ -19,18 +19,14 @@ record AcceptedSend(Decision.Accept accept, int queueId, List<MessageDraft> draf
 
     /// Returns the queue to which the messages are appended.
     QueueKey storedIn() {
-        return new QueueKey(first().topic(), first().queueId());
-    }
-
-    MessageDraft first() {
-        return drafts.getFirst();
+        return new QueueKey(message.topic(), message.queueId());
     }
 
     /// Returns the message's unique key. A batch has no transaction id.
     @Nullable
     String transactionId() {
-        return drafts.size() == 1
-                ? first().properties().get(PropertyNames.UNIQUE_KEY).orElse(null)
+        return count == 1
+                ? message.properties().get(PropertyNames.UNIQUE_KEY).orElse(null)
                 : null;
     }
 
@@ -40,7 +36,7 @@ record AcceptedSend(Decision.Accept accept, int queueId, List<MessageDraft> draf
     String recallHandle(String shard) {
         var schedule = accept.schedule().orElse(null);
         if (schedule == null || schedule.level() > 0) return null;
-        var key = first().properties().get(PropertyNames.UNIQUE_KEY).orElse("");
+        var key = message.properties().get(PropertyNames.UNIQUE_KEY).orElse("");
         return new RecallHandle(accept.topic().name(), shard, schedule.dueMillis(), key).encode();
     }
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.send;
+import java.util.function.Supplier;
 
 import io.trijet.broker.send.RejectedSends.Reason;
 import io.trijet.broker.send.SendRules.Decision;
@@ -34,7 +35,7 @@ final class MessageDrafts {
     /// Returns the messages to store for a producer's send.
     List<MessageDraft> of(Request.Send send, WireHost bornHost, Decision.Accept accept, int queueId)
             throws IllegalMessageException {
-        if (send.isBatch()) return batch(send, bornHost, accept, queueId);
+        if (send.isBatch()) return ofBatch(send, bornHost, accept, queueId, () -> BatchBody.split(send.body(), limits.batchMessages()));
         var message = single(send, send.properties(), bornHost, accept, queueId);
         return List.of(SendRules.isHalf(send) ? checked(HalfMessages.half(message)) : scheduled(message, accept));
     }
@@ -61,17 +62,10 @@ final class MessageDrafts {
                 : checked(WaitingMessage.of(message, accept.schedule().get()));
     }
 
-    private List<BatchBody.Part> split(Request.Send send) throws IllegalMessageException {
-        try {
-            return BatchBody.split(send.body(), limits.batchMessages());
-        } catch (MalformedMessageException e) {
-            throw new IllegalMessageException(SendRules.illegal(Reason.OTHER, String.valueOf(e.getMessage())));
-        }
-    }
-
-    private List<MessageDraft> batch(Request.Send send, WireHost bornHost, Decision.Accept accept, int queueId)
+    /// Returns the messages to store for those parts of a batch that `source` unpacks.
+    List<MessageDraft> ofBatch(Request.Send send, WireHost bornHost, Decision.Accept accept, int queueId, Supplier<List<BatchBody.Part>> source)
             throws IllegalMessageException {
-        var parts = split(send);
+        var parts = unpacked(source);
         var drafts = new ArrayList<MessageDraft>(parts.size());
         long nowMillis = clock.wallMillis();
         for (var part : parts) {
@@ -81,6 +75,14 @@ final class MessageDrafts {
             drafts.add(draft(send, bornHost, accept.topic().name(), queueId, stamped));
         }
         return drafts;
+    }
+
+    private static List<BatchBody.Part> unpacked(Supplier<List<BatchBody.Part>> source) throws IllegalMessageException {
+        try {
+            return source.get();
+        } catch (MalformedMessageException e) {
+            throw new IllegalMessageException(SendRules.illegal(Reason.OTHER, String.valueOf(e.getMessage())));
+        }
     }
 
     private static MessageDraft draft(

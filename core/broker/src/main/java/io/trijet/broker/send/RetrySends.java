@@ -160,7 +160,7 @@ public final class RetrySends {
         }
         if (arrival.isRedrive() && parts.level.current() >= FeatureLevel.ACCOUNTS)
             writer.appendMarked(accepted, stored -> answer(arrival, accepted, stored));
-        else writer.append(accepted, stored -> answer(arrival, accepted, stored));
+        else writer.append(accepted, List.of(accepted.message()), stored -> answer(arrival, accepted, stored));
         if (arrival.isRedrive()) parts.redrives.appended(arrival.send);
         count(arrival, accepted);
     }

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.send;
+import java.util.List;
+import io.trijet.protocol.Response;
 import io.trijet.replication.LevelTooLow;
 
 import io.trijet.broker.send.RejectedSends.Reason;
@@ -121,7 +123,7 @@ public final class SendAdmission {
 
     /// Returns the rejection if the log has no room for the send. Otherwise creates its topic if that is new.
     Decision.@Nullable Reject admitToLog(AcceptedSend send) {
-        int maxBytes = maxPayloadBytes(send.accept().topic().name(), send.first());
+        int maxBytes = maxPayloadBytes(send.accept().topic().name(), send.message());
         if (send.bytes() > maxBytes)
             return SendRules.illegal(
                     Reason.TOO_LARGE,
@@ -147,8 +149,16 @@ public final class SendAdmission {
 
     /// Returns the rejection if the indexes have no memory for a producer's send. Call it last, because it reserves
     /// memory that a later rejection would not release.
-    Decision.@Nullable Reject admitToIndexes(AcceptedSend send) {
-        var full = parts.indexes.rejection(send.destination(), send.drafts(), send.bytes());
+    Decision.@Nullable Reject admitToIndexes(AcceptedSend send, List<MessageDraft> drafts) {
+        return ifFull(parts.indexes.rejection(send.destination(), drafts, send.bytes()));
+    }
+
+    /// Like the other `admitToIndexes`, for a batch whose keys have been counted.
+    Decision.@Nullable Reject admitToIndexes(AcceptedSend send, long keyCount) {
+        return ifFull(parts.indexes.rejection(send.destination(), keyCount));
+    }
+
+    private static Decision.@Nullable Reject ifFull(@Nullable Response full) {
         return full == null ? null : Decision.Reject.of(full, Reason.FULL);
     }
 }

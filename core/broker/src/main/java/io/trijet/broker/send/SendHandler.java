@@ -1,5 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.send;
+import io.trijet.protocol.message.MessageDraft;
+import io.trijet.shard.leader.ShardLeadership;
+import java.util.List;
+import io.trijet.shard.ShardContext;
 
 import io.trijet.broker.send.SendRules.Decision;
 import io.trijet.protocol.Request;
@@ -21,22 +25,21 @@ public final class SendHandler implements Feature {
     private final MessageDrafts drafts;
     private final RejectedSends rejected;
     private final RetrySends retries;
+    private final LargeBatches largeBatches;
 
-    public SendHandler(SendSteps shared, RetrySends retries) {
+    public SendHandler(ShardContext context, ShardLeadership leadership, SendSteps shared, RetrySends retries) {
         admission = shared.admission;
         writer = shared.writer;
         brokerProperties = shared.brokerProperties;
         drafts = shared.drafts;
         rejected = shared.rejected;
         this.retries = retries;
+        largeBatches = new LargeBatches(context, leadership, shared, this::validate);
     }
 
     @Override
     public void install(RequestHandlers handlers) {
-        handlers.on(Request.Send.class, (send, exchange) -> {
-            if (Names.isRetryTopic(send.topic())) retries.send(send, exchange);
-            else send(send, exchange);
-        });
+        handlers.on(Request.Send.class, this::receive);
     }
 
     @Override
@@ -44,11 +47,17 @@ public final class SendHandler implements Feature {
         rejected.describe(view);
     }
 
-    private void send(Request.Send send, Exchange exchange) {
+    private void receive(Request.Send send, Exchange exchange) {
+        if (Names.isRetryTopic(send.topic())) retries.send(send, exchange);
+        else if (largeBatches.takes(send)) largeBatches.add(send, exchange);
+        else validate(send, exchange);
+    }
+
+    private void validate(Request.Send send, Exchange exchange) {
         switch (SendRules.decide(send, admission.factsFor(send, Write.SEND))) {
             case Decision.Reject rejection -> rejected.reject(rejection, exchange);
             case Decision.Accept accept
-            when writer.awaitsTopic(accept) -> writer.createTopic(send, accept, exchange, kept -> send(kept, exchange));
+            when writer.awaitsTopic(accept) -> writer.createTopic(send, accept, exchange, kept -> receive(kept, exchange));
             case Decision.Accept accept -> {
                 var rejection = admission.backlogRejection(send, accept);
                 if (rejection == null) build(send, accept, exchange);
@@ -61,20 +70,21 @@ public final class SendHandler implements Feature {
         int queueId = writer.chooseQueue(accept);
         var bornHost = brokerProperties.bornHost(exchange.connection());
         try {
-            store(send, writer.accepted(accept, queueId, drafts.of(send, bornHost, accept, queueId)), exchange);
+            var messages = drafts.of(send, bornHost, accept, queueId);
+            store(send, writer.accepted(accept, queueId, messages), messages, exchange);
         } catch (IllegalMessageException e) {
             rejected.reject(e.rejection(), exchange);
         }
     }
 
-    private void store(Request.Send send, AcceptedSend accepted, Exchange exchange) {
+    private void store(Request.Send send, AcceptedSend accepted, List<MessageDraft> messages, Exchange exchange) {
         var rejection = admission.admitToLog(accepted);
-        if (rejection == null) rejection = admission.admitToIndexes(accepted);
+        if (rejection == null) rejection = admission.admitToIndexes(accepted, messages);
         if (rejection != null) {
             rejected.reject(rejection, exchange);
             return;
         }
-        writer.append(accepted, stored -> writer.answer(exchange, accepted, stored));
+        writer.append(accepted, messages, stored -> writer.answer(exchange, accepted, stored));
         writer.count(send, accepted, exchange);
     }
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.send;
+import io.trijet.shard.message.EncodedMessages;
 
 import io.trijet.broker.send.SendRules.Decision;
 import io.trijet.broker.topic.TopicCreator;
@@ -18,8 +19,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// The steps that the sends of producers and those to retry topics have in common: from an accepted request to its
-/// messages, and from their append to the response and the counters.
+/// Stores accepted sends: chooses their queue, has their topic created, appends their messages, and counts them.
 ///
 /// Owned by the shard's lane.
 final class SendWriter {
@@ -62,28 +62,35 @@ final class SendWriter {
     }
 
     AcceptedSend accepted(Decision.Accept accept, int queueId, List<MessageDraft> drafts) {
-        return new AcceptedSend(accept, queueId, drafts, writer.payloadBytes(drafts));
+        return new AcceptedSend(accept, queueId, drafts.getFirst(), drafts.size(), writer.payloadBytes(drafts));
     }
 
     /// Appends the messages as one record. The listener that `answer` returns is notified of its outcome.
-    void append(AcceptedSend send, Function<MessageWriter.Stored, AppendListener> answer) {
-        writer.appendReporting(
-                send.storedIn(),
-                send.drafts(),
-                (int) send.bytes(),
-                send.accept().isNew() ? answer.andThen(writer::untilServed) : answer);
+    void append(AcceptedSend send, List<MessageDraft> drafts, Function<MessageWriter.Stored, AppendListener> answer) {
+        writer.appendReporting(send.storedIn(), drafts, (int) send.bytes(), onceTopicIsKnown(send, answer));
+    }
+
+    /// Like the other `append`, for the messages of a large batch.
+    void append(AcceptedSend send, EncodedMessages messages, Function<MessageWriter.Stored, AppendListener> answer) {
+        writer.appendEncoded(send.storedIn(), messages, onceTopicIsKnown(send, answer));
     }
 
     /// Appends a redriven copy and, after it, its `RedriveMark`. The listener is notified of the mark's outcome.
     void appendMarked(AcceptedSend send, Function<MessageWriter.Stored, AppendListener> answer) {
-        var copy = writer.append(send.storedIn(), send.drafts(), (int) send.bytes(), AppendListener.NOBODY);
-        var mark = List.of(RedriveMark.of(send.first(), copy.physicalOffset(0)));
-        var listener = answer.apply(copy);
-        writer.append(
-                RedriveMark.QUEUE,
-                mark,
-                (int) writer.payloadBytes(mark),
-                send.accept().isNew() ? writer.untilServed(listener) : listener);
+        var copy = writer.append(send.storedIn(), List.of(send.message()), (int) send.bytes(), AppendListener.NOBODY);
+        var mark = List.of(RedriveMark.of(send.message(), copy.physicalOffset(0)));
+        var listener = onceTopicIsKnown(send, answer).apply(copy);
+        writer.append(RedriveMark.QUEUE, mark, (int) writer.payloadBytes(mark), listener);
+    }
+
+    /// Delays the response to a send that has created its topic until every live node serves that topic.
+    private Function<MessageWriter.Stored, AppendListener> onceTopicIsKnown(
+            AcceptedSend send, Function<MessageWriter.Stored, AppendListener> answer) {
+        return send.accept().isNew() ? answer.andThen(writer::untilServed) : answer;
+    }
+
+    EncodedMessages encodeAhead() {
+        return writer.encodeAhead();
     }
 
     SendAnswer answer(Exchange exchange, AcceptedSend send, MessageWriter.Stored stored) {
@@ -92,9 +99,9 @@ final class SendWriter {
 
     /// Counts a stored send as its producer's traffic.
     void count(Request.Send request, AcceptedSend send, Exchange exchange) {
-        int count = send.drafts().size();
+        int count = send.count();
         if (send.accept().schedule().isPresent()) meter.add(BrokerMetric.DELAYED_SCHEDULED, 1);
-        traffic.in(send.first().topic(), count, send.bytes());
+        traffic.in(send.message().topic(), count, send.bytes());
         var user = exchange.request().user();
         var sender = user == null ? request.producerGroup() : user;
         var host = exchange.request().remote().host();
@@ -106,6 +113,6 @@ final class SendWriter {
     /// Counts a message that a consumer of the group has sent back.
     void countSentBack(String group, AcceptedSend send) {
         if (send.accept().schedule().isPresent()) meter.add(BrokerMetric.DELAYED_SCHEDULED, 1);
-        traffic.sentBack(group, send.first(), send.bytes());
+        traffic.sentBack(group, send.message(), send.bytes());
     }
 }

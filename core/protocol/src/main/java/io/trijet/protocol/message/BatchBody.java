@@ -22,19 +22,58 @@ public final class BatchBody {
 
     /// Splits a batch of at most `maxMessages`. Checks every length; no bytes may be left over.
     public static List<Part> split(MemorySegment batch, int maxMessages) {
-        var parts = new ArrayList<Part>();
+        return new Reader(batch, maxMessages).next(Integer.MAX_VALUE, Long.MAX_VALUE);
+    }
+
+    /// Returns whether the batch has more than `maxCount` messages or `maxPropertiesBytes` of properties. It reads no
+    /// further than that, and judges a malformed batch by the messages before the fault.
+    public static boolean exceeds(MemorySegment batch, int maxCount, long maxPropertiesBytes) {
         var buffer = batch.asByteBuffer();
-        for (int at = 0; at < batch.byteSize(); ) {
-            if (parts.size() == maxMessages) throw malformed(at, "more than " + maxMessages + " messages");
-            int available = buffer.limit() - at;
-            int size = available < FIXED_BYTES ? available : buffer.getInt(at);
-            if (size < FIXED_BYTES || size > available)
-                throw malformed(at, "invalid size " + size + " with " + available + " bytes left");
-            parts.add(readPart(batch, buffer, at, size));
+        long propertiesBytes = 0;
+        for (int at = 0, count = 1; buffer.limit() - at >= FIXED_BYTES; count++) {
+            int size = buffer.getInt(at);
+            if (size < FIXED_BYTES || size > buffer.limit() - at) return false;
+            propertiesBytes += (long) size - FIXED_BYTES - buffer.getInt(at + 16);
+            if (count > maxCount || propertiesBytes > maxPropertiesBytes) return true;
             at += size;
         }
-        if (parts.isEmpty()) throw malformed(0, "no message");
-        return parts;
+        return false;
+    }
+
+    /// Splits a batch in several steps, with the checks of `split`. Owned by one lane or thread.
+    public static final class Reader {
+        private final MemorySegment batch;
+        private final int maxMessages;
+        private int at;
+        private int count;
+
+        public Reader(MemorySegment batch, int maxMessages) {
+            this.batch = batch;
+            this.maxMessages = maxMessages;
+        }
+
+        public boolean hasNext() {
+            return at < batch.byteSize();
+        }
+
+        /// Returns the next messages, until one of the two limits is reached.
+        public List<Part> next(int maxCount, long maxPropertiesBytes) {
+            var parts = new ArrayList<Part>();
+            var buffer = batch.asByteBuffer();
+            for (long bytes = 0; hasNext() && parts.size() < maxCount && bytes < maxPropertiesBytes; count++) {
+                if (count == maxMessages) throw malformed(at, "more than " + maxMessages + " messages");
+                int available = buffer.limit() - at;
+                int size = available < FIXED_BYTES ? available : buffer.getInt(at);
+                if (size < FIXED_BYTES || size > available)
+                    throw malformed(at, "invalid size " + size + " with " + available + " bytes left");
+                var part = readPart(batch, buffer, at, size);
+                parts.add(part);
+                bytes += part.properties().encodedBytes();
+                at += size;
+            }
+            if (count == 0) throw malformed(0, "no message");
+            return parts;
+        }
     }
 
     private static Part readPart(MemorySegment batch, ByteBuffer buffer, int at, int size) {

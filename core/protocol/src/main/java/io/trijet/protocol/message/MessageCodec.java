@@ -102,6 +102,14 @@ public final class MessageCodec {
         assert target.position() == at + size : "wrote " + (target.position() - at) + " bytes of " + size;
     }
 
+    /// Sets the offsets and the store time of the encoded message at `at`, and returns its size.
+    public static int place(ByteBuffer messages, int at, long queueOffset, long physicalOffset, long storeTimestamp) {
+        int bornIpBytes = ipBytes(messages.getInt(at + SYS_FLAG), MessageSysFlag.BORN_HOST_IPV6);
+        messages.putLong(at + QUEUE_OFFSET, queueOffset).putLong(at + PHYSICAL_OFFSET, physicalOffset);
+        messages.putLong(at + BORN_HOST + bornIpBytes + 4, storeTimestamp);
+        return messages.getInt(at);
+    }
+
     private static void writeTopic(ByteBuffer target, String topic) {
         if (topic.length() > MAX_TOPIC_V1) target.putShort((short) topic.length());
         else target.put((byte) topic.length());

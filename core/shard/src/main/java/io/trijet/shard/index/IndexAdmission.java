@@ -26,7 +26,16 @@ public record IndexAdmission(
     /// their final queue, not the internal one in which delayed or transactional messages wait.
     public @Nullable Response rejection(QueueKey target, List<MessageDraft> drafts, long payloadBytes) {
         long max = indexes.maxKeysPerRecord(smallestHeapBytes.getAsLong());
-        if (payloadBytes > MIN_KEY_BYTES * max && MessageKeys.exceed(drafts, max))
+        return rejection(target, payloadBytes > MIN_KEY_BYTES * max ? MessageKeys.count(drafts) : 0, max);
+    }
+
+    /// Like the other `rejection`, for messages whose `MessageKeys.count` is known.
+    public @Nullable Response rejection(QueueKey target, long keyCount) {
+        return rejection(target, keyCount, indexes.maxKeysPerRecord(smallestHeapBytes.getAsLong()));
+    }
+
+    private @Nullable Response rejection(QueueKey target, long keyCount, long max) {
+        if (keyCount > max)
             return Response.reject(
                     ResponseCode.MESSAGE_ILLEGAL,
                     "the batch has more than " + max + " keys; send smaller batches, or raise TRIJET_NODE_HEAP");

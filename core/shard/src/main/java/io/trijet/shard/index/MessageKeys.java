@@ -61,14 +61,13 @@ public final class MessageKeys implements IndexFeeder {
         keys.append(hash, message.record(), message.position(), message.storeMillis());
     }
 
-    /// Returns whether the messages would add more than `max` entries to the key index: one for each message's
-    /// unique key, and one for each of its other keys.
-    static boolean exceed(List<MessageDraft> drafts, long max) {
+    /// Returns the number of entries that the messages would add to the key index: one for each message's unique
+    /// key, and one for each of its other keys.
+    public static long count(List<MessageDraft> drafts) {
         long[] count = {drafts.size()};
         Consumer<String> counter = _ -> count[0]++;
-        for (int i = 0; i < drafts.size() && count[0] <= max; i++)
-            forEachWord(drafts.get(i).properties(), counter);
-        return count[0] > max;
+        for (int i = 0; i < drafts.size(); i++) forEachWord(drafts.get(i).properties(), counter);
+        return count[0];
     }
 
     private static void forEach(MessageProperties properties, Consumer<String> action) {

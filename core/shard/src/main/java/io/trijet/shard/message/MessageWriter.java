@@ -73,6 +73,7 @@ public final class MessageWriter {
 
         private Stored(
                 List<MessageDraft> drafts,
+                int count,
                 long firstQueueOffset,
                 long storeTimestamp,
                 WireHost storeHost,
@@ -82,7 +83,7 @@ public final class MessageWriter {
             this.storeTimestamp = storeTimestamp;
             this.storeHost = storeHost;
             this.shardBase = shardBase;
-            this.physicalOffsets = new long[drafts.size()];
+            this.physicalOffsets = new long[count];
         }
 
         @Override
@@ -94,6 +95,15 @@ public final class MessageWriter {
                         buffer, drafts.get(i), firstQueueOffset + i, physicalOffsets[i], storeTimestamp, storeHost);
             }
             drafts = List.of();
+        }
+
+        private void write(EncodedMessages messages, MemorySegment target, long position) {
+            var buffer = target.asByteBuffer();
+            messages.copyTo(buffer);
+            for (int i = 0, at = 0; i < physicalOffsets.length; i++) {
+                physicalOffsets[i] = shardBase + position + at;
+                at += MessageCodec.place(buffer, at, firstQueueOffset + i, physicalOffsets[i], storeTimestamp);
+            }
         }
 
         public long firstQueueOffset() {
@@ -186,11 +196,30 @@ public final class MessageWriter {
     public Stored appendReporting(
             QueueKey queue, List<MessageDraft> drafts, int payloadBytes, Function<Stored, AppendListener> waiter) {
         assert payloadBytes == payloadBytes(drafts) : payloadBytes + " is not " + payloadBytes(drafts);
-        long first = nextOffsets.next(queue);
-        var stored = new Stored(drafts, first, appender.nextTimestamp(), storeHost, shardBase);
-        appender.beginAppend(RecordKind.MESSAGES, payloadBytes, stored, waiter.apply(stored));
-        nextOffsets.advance(queue, first, drafts.size());
-        appender.finishAppend();
+        var stored = locate(queue, drafts, drafts.size());
+        append(queue, stored, payloadBytes, stored, waiter.apply(stored));
         return stored;
+    }
+
+    /// Returns an empty list of messages for `appendEncoded`.
+    public EncodedMessages encodeAhead() {
+        return new EncodedMessages(storeHost, maxPayloadBytes);
+    }
+
+    /// Like `appendReporting`, for messages that were encoded before.
+    public void appendEncoded(QueueKey queue, EncodedMessages messages, Function<Stored, AppendListener> waiter) {
+        var stored = locate(queue, List.of(), messages.count());
+        Log.Payload payload = (target, position) -> stored.write(messages, target, position);
+        append(queue, stored, (int) messages.bytes(), payload, waiter.apply(stored));
+    }
+
+    private Stored locate(QueueKey queue, List<MessageDraft> drafts, int count) {
+        return new Stored(drafts, count, nextOffsets.next(queue), appender.nextTimestamp(), storeHost, shardBase);
+    }
+
+    private void append(QueueKey queue, Stored stored, int bytes, Log.Payload payload, AppendListener waiter) {
+        appender.beginAppend(RecordKind.MESSAGES, bytes, payload, waiter);
+        nextOffsets.advance(queue, stored.firstQueueOffset, stored.count());
+        appender.finishAppend();
     }
 }

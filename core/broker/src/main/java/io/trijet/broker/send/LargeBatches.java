@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.send;
+import io.trijet.shard.request.Charge;
+import io.trijet.environment.Tunable;
+import io.trijet.protocol.message.MessageDraft;
+import java.util.function.BiConsumer;
+import io.trijet.environment.Job;
+import io.trijet.environment.MemoryHolder;
+import io.trijet.shard.index.MessageKeys;
+import io.trijet.shard.leader.ShardLeadership;
+import io.trijet.shard.request.Exchange;
+import io.trijet.shard.message.EncodedMessages;
+import io.trijet.environment.ReadPriority;
+import io.trijet.protocol.Request;
+import io.trijet.broker.send.SendRules.Decision;
+import java.util.ArrayDeque;
+import java.util.Map;
+import io.trijet.shard.append.Write;
+import io.trijet.shard.ShardContext;
+import io.trijet.protocol.message.BatchBody;
+import io.trijet.environment.MemoryAccount;
+import org.jspecify.annotations.Nullable;
+import java.util.HashMap;
+
+/// Validates and encodes a batch of many messages in steps that yield, and then appends it in one task as one record.
+///
+/// Later sends to its topic wait behind it, so that they keep their order. Nothing has any effect before the append, so
+/// the waiting sends are routed again if this node stops leading. Owned by the shard's lane.
+final class LargeBatches {
+    /// The number of messages, and the size of their properties, that one task validates.
+    private static final Tunable STEP_COUNT = new Tunable("LargeBatches.STEP_COUNT", 1024, 2);
+
+    private static final Tunable STEP_PROPERTIES_BYTES =
+            new Tunable("LargeBatches.STEP_PROPERTIES_BYTES", 256 << 10, 1024);
+
+    /// A send with its own body. `charge` covers that copy and the encoded messages.
+    private record Waiting(Request.Send send, Exchange exchange, Charge charge) {}
+
+    /// The part of the first waiting batch that has been encoded, for as long as `accept` holds.
+    private static final class Progress {
+        final Decision.Accept accept;
+        final int queueId;
+        final BatchBody.Reader unread;
+        final EncodedMessages encoded;
+        long keyCount;
+
+        Progress(Decision.Accept accept, int queueId, BatchBody.Reader unread, EncodedMessages encoded) {
+            this.accept = accept;
+            this.queueId = queueId;
+            this.unread = unread;
+            this.encoded = encoded;
+        }
+    }
+
+    private final ShardContext context;
+    private final ShardLeadership leadership;
+    private final SendSteps shared;
+    private final BiConsumer<Request.Send, Exchange> handler;
+    private final MemoryAccount memory;
+    private final int stepCount;
+    private final int stepPropertiesBytes;
+    private final Job storing;
+    private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
+
+    /// The number of waiting sends by topic.
+    private final Map<String, Integer> waitingCounts = new HashMap<>();
+
+    private @Nullable Progress progress;
+
+    /// Creates an instance. `handler` takes a send whose turn has come, and that needs no steps.
+    LargeBatches(ShardContext context, ShardLeadership leadership, SendSteps shared, BiConsumer<Request.Send, Exchange> handler) {
+        this.context = context;
+        this.leadership = leadership;
+        this.shared = shared;
+        this.handler = handler;
+        memory = context.account(MemoryHolder.HANDLED_REQUESTS);
+        stepCount = context.tuned(STEP_COUNT);
+        stepPropertiesBytes = context.tuned(STEP_PROPERTIES_BYTES);
+        storing = Job.in(context.lane(), "storing large batches", ReadPriority.CLIENT, this::step);
+    }
+
+    /// Returns whether the send is a large batch, or would overtake one.
+    boolean takes(Request.Send send) {
+        return isLarge(send) || (!waiting.isEmpty() && waitingCounts.containsKey(send.topic()));
+    }
+
+    private boolean isLarge(Request.Send send) {
+        return send.isBatch() && BatchBody.exceeds(send.body(), stepCount, stepPropertiesBytes);
+    }
+
+    void add(Request.Send send, Exchange exchange) {
+        var added = new Waiting(SendWriter.withOwnBody(send), exchange, exchange.retainIn(memory));
+        added.charge.set(send.body().byteSize());
+        waiting.add(added);
+        waitingCounts.merge(send.topic(), 1, Integer::sum);
+        storing.wake();
+    }
+
+    private Job.Next step() {
+        var first = waiting.peek();
+        if (first == null) return Job.Next.DONE;
+        if (!first.exchange.isAnswered()) first.exchange.guard(() -> advance(first));
+        if (first.exchange.isAnswered()) progress = null;
+        if (progress == null) leave(waiting.remove());
+        return waiting.isEmpty() ? Job.Next.DONE : Job.Next.MORE;
+    }
+
+    private void leave(Waiting done) {
+        done.charge.set(0);
+        waitingCounts.computeIfPresent(done.send.topic(), (_, count) -> count == 1 ? null : count - 1);
+    }
+
+    /// Takes one step of the first send, and leaves `progress` null unless another must follow. The rules are applied
+    /// each time, because its topic may have changed.
+    private void advance(Waiting first) {
+        var before = progress;
+        progress = null;
+        if (!leadership.isHere()) first.exchange.reroute(first.send.body());
+        else if (before == null && !isLarge(first.send)) handler.accept(first.send, first.exchange);
+        else
+            switch (SendRules.decide(first.send, shared.admission.factsFor(first.send, Write.SEND))) {
+                case Decision.Reject rejection -> shared.rejected.reject(rejection, first.exchange);
+                case Decision.Accept accept when shared.writer.awaitsTopic(accept) -> handler.accept(first.send, first.exchange);
+                case Decision.Accept accept ->
+                    encodeSome(first, before != null && before.accept.equals(accept) ? before : begin(first, accept));
+            }
+    }
+
+    private Progress begin(Waiting batch, Decision.Accept accept) {
+        var unread = new BatchBody.Reader(batch.send.body(), context.config().settings().protocol().batchMessages());
+        return new Progress(accept, shared.writer.chooseQueue(accept), unread, shared.writer.encodeAhead());
+    }
+
+    private void encodeSome(Waiting batch, Progress done) {
+        var bornHost = shared.brokerProperties.bornHost(batch.exchange.connection());
+        try {
+            var drafts = shared.drafts.ofBatch(batch.send, bornHost, done.accept, done.queueId,
+                    () -> done.unread.next(stepCount, stepPropertiesBytes));
+            done.encoded.add(drafts);
+            done.keyCount += MessageKeys.count(drafts);
+            batch.charge.set(batch.send.body().byteSize() + done.encoded.heapBytes());
+            if (done.unread.hasNext()) progress = done;
+            else store(batch, done, drafts.getFirst());
+        } catch (IllegalMessageException e) {
+            shared.rejected.reject(e.rejection(), batch.exchange);
+        }
+    }
+
+    private void store(Waiting batch, Progress done, MessageDraft sample) {
+        var exchange = batch.exchange;
+        var accepted = new AcceptedSend(done.accept, done.queueId, sample, done.encoded.count(), done.encoded.bytes());
+        var rejection = shared.admission.admitToLog(accepted);
+        if (rejection == null) rejection = shared.admission.admitToIndexes(accepted, done.keyCount);
+        if (rejection != null) {
+            shared.rejected.reject(rejection, exchange);
+            return;
+        }
+        shared.writer.append(accepted, done.encoded, stored -> shared.writer.answer(exchange, accepted, stored));
+        shared.writer.count(batch.send, accepted, exchange);
+    }
+}
