@@ -371,14 +371,21 @@ public final class ConsumerWorld {
 
     /// Sends a batch whose messages have the properties that the function returns for their bodies.
     public Frame sendBatch(String topic, int queueId, List<String> bodies, UnaryOperator<String> properties) {
-        var answer = ask(leader(), connect(), RequestCode.SEND_BATCH_MESSAGE, sendFields(topic, queueId, "", true), batch(bodies, properties));
+        var answer = ask(
+                leader(),
+                connect(),
+                RequestCode.SEND_BATCH_MESSAGE,
+                sendFields(topic, queueId, "", true),
+                batch(bodies, properties));
         if (answer.code() != 0) throw new AssertionError(answer.code() + " " + answer.remark());
         return answer;
     }
 
     /// Sends a batch to queue 0 like `sendBatch`, without waiting for the response.
-    public int postBatch(Node node, ClientLine line, String topic, List<String> bodies, UnaryOperator<String> properties) {
-        return post(node, line, RequestCode.SEND_BATCH_MESSAGE, sendFields(topic, 0, "", true), batch(bodies, properties));
+    public int postBatch(
+            Node node, ClientLine line, String topic, List<String> bodies, UnaryOperator<String> properties) {
+        return post(
+                node, line, RequestCode.SEND_BATCH_MESSAGE, sendFields(topic, 0, "", true), batch(bodies, properties));
     }
 
     private static MemorySegment batch(List<String> bodies, UnaryOperator<String> properties) {

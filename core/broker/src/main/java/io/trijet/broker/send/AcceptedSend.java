@@ -6,7 +6,6 @@ import io.trijet.protocol.message.MessageDraft;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.message.RecallHandle;
 import io.trijet.storage.index.QueueKey;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A valid send of `count` messages, which take `bytes` in the log. They are destined for queue `queueId` of the
@@ -25,9 +24,7 @@ record AcceptedSend(Decision.Accept accept, int queueId, MessageDraft message, i
     /// Returns the message's unique key. A batch has no transaction id.
     @Nullable
     String transactionId() {
-        return count == 1
-                ? message.properties().get(PropertyNames.UNIQUE_KEY).orElse(null)
-                : null;
+        return count == 1 ? message.properties().get(PropertyNames.UNIQUE_KEY).orElse(null) : null;
     }
 
     /// Returns the recall handle, or null. As in RocketMQ, only a message with its own delivery time can be recalled,

@@ -1,26 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.send;
-import io.trijet.shard.request.Charge;
-import io.trijet.environment.Tunable;
-import io.trijet.protocol.message.MessageDraft;
-import java.util.function.BiConsumer;
+
+import io.trijet.broker.send.SendRules.Decision;
 import io.trijet.environment.Job;
+import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryHolder;
+import io.trijet.environment.ReadPriority;
+import io.trijet.environment.Tunable;
+import io.trijet.protocol.Request;
+import io.trijet.protocol.message.BatchBody;
+import io.trijet.protocol.message.MessageDraft;
+import io.trijet.shard.ShardContext;
+import io.trijet.shard.append.Write;
 import io.trijet.shard.index.MessageKeys;
 import io.trijet.shard.leader.ShardLeadership;
-import io.trijet.shard.request.Exchange;
 import io.trijet.shard.message.EncodedMessages;
-import io.trijet.environment.ReadPriority;
-import io.trijet.protocol.Request;
-import io.trijet.broker.send.SendRules.Decision;
+import io.trijet.shard.request.Charge;
+import io.trijet.shard.request.Exchange;
 import java.util.ArrayDeque;
-import java.util.Map;
-import io.trijet.shard.append.Write;
-import io.trijet.shard.ShardContext;
-import io.trijet.protocol.message.BatchBody;
-import io.trijet.environment.MemoryAccount;
-import org.jspecify.annotations.Nullable;
 import java.util.HashMap;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /// Validates and encodes a batch of many messages in steps that yield, and then appends it in one task as one record.
 ///
@@ -68,7 +69,11 @@ final class LargeBatches {
     private @Nullable Progress progress;
 
     /// Creates an instance. `handler` takes a send whose turn has come, and that needs no steps.
-    LargeBatches(ShardContext context, ShardLeadership leadership, SendSteps shared, BiConsumer<Request.Send, Exchange> handler) {
+    LargeBatches(
+            ShardContext context,
+            ShardLeadership leadership,
+            SendSteps shared,
+            BiConsumer<Request.Send, Exchange> handler) {
         this.context = context;
         this.leadership = leadership;
         this.shared = shared;
@@ -120,21 +125,27 @@ final class LargeBatches {
         else
             switch (SendRules.decide(first.send, shared.admission.factsFor(first.send, Write.SEND))) {
                 case Decision.Reject rejection -> shared.rejected.reject(rejection, first.exchange);
-                case Decision.Accept accept when shared.writer.awaitsTopic(accept) -> handler.accept(first.send, first.exchange);
+                case Decision.Accept accept
+                when shared.writer.awaitsTopic(accept) -> handler.accept(first.send, first.exchange);
                 case Decision.Accept accept ->
                     encodeSome(first, before != null && before.accept.equals(accept) ? before : begin(first, accept));
             }
     }
 
     private Progress begin(Waiting batch, Decision.Accept accept) {
-        var unread = new BatchBody.Reader(batch.send.body(), context.config().settings().protocol().batchMessages());
+        var unread = new BatchBody.Reader(
+                batch.send.body(), context.config().settings().protocol().batchMessages());
         return new Progress(accept, shared.writer.chooseQueue(accept), unread, shared.writer.encodeAhead());
     }
 
     private void encodeSome(Waiting batch, Progress done) {
         var bornHost = shared.brokerProperties.bornHost(batch.exchange.connection());
         try {
-            var drafts = shared.drafts.ofBatch(batch.send, bornHost, done.accept, done.queueId,
+            var drafts = shared.drafts.ofBatch(
+                    batch.send,
+                    bornHost,
+                    done.accept,
+                    done.queueId,
                     () -> done.unread.next(stepCount, stepPropertiesBytes));
             done.encoded.add(drafts);
             done.keyCount += MessageKeys.count(drafts);

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.send;
-import java.util.function.Supplier;
 
 import io.trijet.broker.send.RejectedSends.Reason;
 import io.trijet.broker.send.SendRules.Decision;
@@ -16,6 +15,7 @@ import io.trijet.shard.timer.WaitingMessage;
 import io.trijet.shard.transaction.HalfMessages;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// Builds the messages to store for an accepted send, a single one or each of a batch, with the properties that the
 /// broker adds.
@@ -35,7 +35,8 @@ final class MessageDrafts {
     /// Returns the messages to store for a producer's send.
     List<MessageDraft> of(Request.Send send, WireHost bornHost, Decision.Accept accept, int queueId)
             throws IllegalMessageException {
-        if (send.isBatch()) return ofBatch(send, bornHost, accept, queueId, () -> BatchBody.split(send.body(), limits.batchMessages()));
+        if (send.isBatch())
+            return ofBatch(send, bornHost, accept, queueId, () -> BatchBody.split(send.body(), limits.batchMessages()));
         var message = single(send, send.properties(), bornHost, accept, queueId);
         return List.of(SendRules.isHalf(send) ? checked(HalfMessages.half(message)) : scheduled(message, accept));
     }
@@ -63,7 +64,12 @@ final class MessageDrafts {
     }
 
     /// Returns the messages to store for those parts of a batch that `source` unpacks.
-    List<MessageDraft> ofBatch(Request.Send send, WireHost bornHost, Decision.Accept accept, int queueId, Supplier<List<BatchBody.Part>> source)
+    List<MessageDraft> ofBatch(
+            Request.Send send,
+            WireHost bornHost,
+            Decision.Accept accept,
+            int queueId,
+            Supplier<List<BatchBody.Part>> source)
             throws IllegalMessageException {
         var parts = unpacked(source);
         var drafts = new ArrayList<MessageDraft>(parts.size());

@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.send;
-import java.util.List;
-import io.trijet.protocol.Response;
-import io.trijet.replication.LevelTooLow;
 
 import io.trijet.broker.send.RejectedSends.Reason;
 import io.trijet.broker.send.SendRules.Decision;
@@ -10,10 +7,12 @@ import io.trijet.broker.topic.TopicCreator;
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.cluster.config.Limit;
 import io.trijet.protocol.Request;
+import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.message.MessageDraft;
 import io.trijet.replication.FeatureLevel;
+import io.trijet.replication.LevelTooLow;
 import io.trijet.replication.site.NodeSite;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.Write;
@@ -25,6 +24,7 @@ import io.trijet.shard.timer.Timers;
 import io.trijet.shard.topic.BrokerTopics;
 import io.trijet.shard.transaction.HalfMessages;
 import io.trijet.shard.transaction.PendingTransactions;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Finds out whether the shard can store a send now: its leadership, topics, limits and capacity.
@@ -75,7 +75,10 @@ public final class SendAdmission {
                 timers.limits(),
                 timers.index().pendingCount(),
                 settings.limits().count(Limit.MAX_DELAYED_MESSAGES),
-                parts.level.rejection("delayed and transactional messages").map(LevelTooLow::message).orElse(null),
+                parts.level
+                        .rejection("delayed and transactional messages")
+                        .map(LevelTooLow::message)
+                        .orElse(null),
                 timers.clock().wallMillis());
     }
 

@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.send;
-import io.trijet.protocol.message.MessageDraft;
-import io.trijet.shard.leader.ShardLeadership;
-import java.util.List;
-import io.trijet.shard.ShardContext;
 
 import io.trijet.broker.send.SendRules.Decision;
 import io.trijet.protocol.Request;
+import io.trijet.protocol.message.MessageDraft;
 import io.trijet.protocol.name.Names;
+import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.Write;
 import io.trijet.shard.feature.Feature;
+import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.view.NodeView;
+import java.util.List;
 
 /// Handles a producer's send: validates it, appends it as one record, and responds when the record is committed.
 ///
@@ -57,7 +57,8 @@ public final class SendHandler implements Feature {
         switch (SendRules.decide(send, admission.factsFor(send, Write.SEND))) {
             case Decision.Reject rejection -> rejected.reject(rejection, exchange);
             case Decision.Accept accept
-            when writer.awaitsTopic(accept) -> writer.createTopic(send, accept, exchange, kept -> receive(kept, exchange));
+            when writer.awaitsTopic(accept) ->
+                writer.createTopic(send, accept, exchange, kept -> receive(kept, exchange));
             case Decision.Accept accept -> {
                 var rejection = admission.backlogRejection(send, accept);
                 if (rejection == null) build(send, accept, exchange);

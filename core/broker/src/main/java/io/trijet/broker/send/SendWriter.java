@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.send;
-import io.trijet.shard.message.EncodedMessages;
 
 import io.trijet.broker.send.SendRules.Decision;
 import io.trijet.broker.topic.TopicCreator;
@@ -11,6 +10,7 @@ import io.trijet.protocol.Request;
 import io.trijet.protocol.message.MessageDraft;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
+import io.trijet.shard.message.EncodedMessages;
 import io.trijet.shard.message.MessageWriter;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.statistics.TrafficCounters;

@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
 /// A batch that takes several tasks to validate is still one record, in its place among the sends to its topic.
 final class LargeBatchesTest {
     private static final int COUNT = 1500;
-    private static final List<String> BODIES = IntStream.range(0, COUNT).mapToObj(i -> "m" + i).toList();
+    private static final List<String> BODIES =
+            IntStream.range(0, COUNT).mapToObj(i -> "m" + i).toList();
 
     private final ConsumerWorld world = ConsumerWorld.of(ReplicationMode.RAFT, 3);
     private final ConsumerWorld.Node leader = world.leader();
@@ -89,13 +90,15 @@ final class LargeBatchesTest {
             assertThat(message.queueOffset()).isEqualTo(i + 1);
             assertThat(message.offsetMessageId()).isEqualTo(ids[i]);
             assertThat(message.properties().get("KEYS")).contains(BODIES.get(i));
-            assertThat(message.storeTimestamp()).isGreaterThanOrEqualTo(messages.getFirst().storeTimestamp());
+            assertThat(message.storeTimestamp())
+                    .isGreaterThanOrEqualTo(messages.getFirst().storeTimestamp());
         }
     }
 
     @Test
     void an_illegal_last_message_rejects_the_whole_batch() {
-        int batch = world.postBatch(leader, line, "T", BODIES, body -> body.equals(BODIES.getLast()) ? "DELAY\u00013" : "");
+        int batch =
+                world.postBatch(leader, line, "T", BODIES, body -> body.equals(BODIES.getLast()) ? "DELAY\u00013" : "");
         int later = world.postSend(leader, line, "T", 0, "later", "");
 
         assertThat(await(batch).code()).isEqualTo(ResponseCode.MESSAGE_ILLEGAL);
