@@ -84,9 +84,10 @@ final class LargeBatches {
         storing = Job.in(context.lane(), "storing large batches", ReadPriority.CLIENT, this::step);
     }
 
-    /// Returns whether the send is a large batch, or would overtake one.
+    /// Returns whether the send is a large batch, or would overtake one. Without leadership it is rejected at once.
     boolean takes(Request.Send send) {
-        return isLarge(send) || (!waiting.isEmpty() && waitingCounts.containsKey(send.topic()));
+        boolean mustWait = isLarge(send) || (!waiting.isEmpty() && waitingCounts.containsKey(send.topic()));
+        return mustWait && leadership.isHere();
     }
 
     private boolean isLarge(Request.Send send) {
@@ -122,14 +123,17 @@ final class LargeBatches {
         progress = null;
         if (!leadership.isHere()) first.exchange.reroute(first.send.body());
         else if (before == null && !isLarge(first.send)) handler.accept(first.send, first.exchange);
-        else
-            switch (SendRules.decide(first.send, shared.admission.factsFor(first.send, Write.SEND))) {
-                case Decision.Reject rejection -> shared.rejected.reject(rejection, first.exchange);
-                case Decision.Accept accept
-                when shared.writer.awaitsTopic(accept) -> handler.accept(first.send, first.exchange);
-                case Decision.Accept accept ->
-                    encodeSome(first, before != null && before.accept.equals(accept) ? before : begin(first, accept));
-            }
+        else advanceBatch(first, before);
+    }
+
+    private void advanceBatch(Waiting batch, @Nullable Progress before) {
+        switch (SendRules.decide(batch.send, shared.admission.factsFor(batch.send, Write.SEND))) {
+            case Decision.Reject rejection -> shared.rejected.reject(rejection, batch.exchange);
+            case Decision.Accept accept
+            when shared.writer.awaitsTopic(accept) -> handler.accept(batch.send, batch.exchange);
+            case Decision.Accept accept ->
+                encodeSome(batch, before != null && before.accept.equals(accept) ? before : begin(batch, accept));
+        }
     }
 
     private Progress begin(Waiting batch, Decision.Accept accept) {

@@ -3,7 +3,9 @@
 ///
 /// Start with `SendHandler`. `SendRules` decides what is accepted, `SendAdmission` whether there is room for it,
 /// `MessageDrafts` builds what is stored, and `SendWriter` appends it. Retries, dead letters and redrives take their
-/// own path, from `RetrySends`. Nothing here depends on pulls or pops.
+/// own path, from `RetrySends`, and `LargeBatches` handles a large batch in steps.
+///
+/// Nothing here depends on pulls or pops.
 @NullMarked
 package io.trijet.broker.send;
 

@@ -126,6 +126,21 @@ final class LargeBatchesTest {
         assertThat(storeHost(await(batch))).isNotEqualTo(storeHost(earlier));
     }
 
+    @Test
+    void a_slave_without_a_master_rejects_a_large_batch() {
+        var pair = ConsumerWorld.of(ReplicationMode.SYNC, 2);
+        pair.createTopic("T", 1);
+        pair.settle();
+        pair.node(0).kill();
+        pair.world.runFor(2 * SECOND);
+        var client = pair.connect();
+
+        int batch = pair.postBatch(pair.node(1), client, "T", BODIES, _ -> "");
+        pair.world.runUntil(() -> client.answer(batch).isPresent(), SECOND);
+
+        assertThat(client.answer(batch).orElseThrow().remark()).contains("promote a node");
+    }
+
     private static String storeHost(Frame sent) {
         return String.valueOf(sent.fields().get("msgId")).substring(0, 16);
     }
