@@ -73,26 +73,27 @@ public final class BrokerRequests {
     /// Submits a request that is rebuilt for each attempt, because it depends on the current time.
     public void send(Call call, String brokerName, Supplier<Request.Encodable> request, Consumer<Result> then) {
         Runnable[] hangUp = {() -> {}};
-        var attempt = request.get();
-        Consumer<Result> onResult = call.awaiting(result -> {
-            // Remove the listener, because one receive may submit hundreds of requests.
-            call.forget(hangUp[0]);
-            if (call.isOver() || !shouldRetry(result, call.leftNanos())) then.accept(result);
-            else
-                call.after(PAUSE_NANOS, () -> {
-                    if (call.isOver()) then.accept(result);
-                    else send(call, brokerName, request, then);
+        Consumer<Runnable> whenUnwanted = listener -> {
+            hangUp[0] = listener;
+            call.whenUnwanted(listener);
+        };
+        call.<Result>await(
+                done -> submit(
+                        call.caller(),
+                        brokerName,
+                        request.get(),
+                        whenUnwanted,
+                        result -> lane.post(() -> done.accept(result))),
+                result -> {
+                    // Remove the listener, because one receive may submit hundreds of requests.
+                    call.forget(hangUp[0]);
+                    if (call.isOver() || !shouldRetry(result, call.leftNanos())) then.accept(result);
+                    else
+                        call.after(PAUSE_NANOS, () -> {
+                            if (call.isOver()) then.accept(result);
+                            else send(call, brokerName, request, then);
+                        });
                 });
-        });
-        submit(
-                call.caller(),
-                brokerName,
-                attempt,
-                listener -> {
-                    hangUp[0] = listener;
-                    call.whenUnwanted(listener);
-                },
-                result -> lane.post(() -> onResult.accept(result)));
     }
 
     /// Submits a request on behalf of a client that does not wait for the result.

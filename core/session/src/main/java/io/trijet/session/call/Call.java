@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A call is charged to the memory budget from the decoding of its request until it is *settled*: it is over, and the
 /// last of its steps has run. The transport counts only open streams, so calls that their clients cancel and retry
-/// during a stall would otherwise fill the heap. Every wait goes through `post`, `offer`, `after` or `awaiting`.
+/// during a stall would otherwise fill the heap. Every wait goes through `post`, `offer`, `after` or `await`.
 public final class Call {
     /// The timeout assumed for a client that sends no deadline. It is also the default of all official clients.
     public static final long DEFAULT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -172,13 +172,20 @@ public final class Call {
         };
     }
 
-    /// Returns a callback that runs `step` with a result. It must be called exactly once, on the session lane.
-    public <T> Consumer<T> awaiting(Consumer<T> step) {
+    /// Starts an operation, and runs `step` with its result. Unless `operation` throws, it must call the callback that
+    /// it is given exactly once, on the session lane.
+    public <T> void await(Consumer<Consumer<T>> operation, Consumer<T> step) {
         var due = new DueStep(() -> {});
-        return result -> {
-            due.step = () -> step.accept(result);
-            due.run();
-        };
+        boolean hasStarted = false;
+        try {
+            operation.accept(result -> {
+                due.step = () -> step.accept(result);
+                due.run();
+            });
+            hasStarted = true;
+        } finally {
+            if (!hasStarted) due.end();
+        }
     }
 
     /// Runs `then` when the call is completed or cancelled, or immediately if it has already ended.

@@ -198,11 +198,11 @@ public final class Sessions {
         else {
             var session = join(
                     caller, () -> ClientHeartbeats.of(caller.clientId(), request.getClientType(), request.getGroup()));
-            register(session, caller, call.awaiting(result -> {
+            registerFor(call, session, result -> {
                 if (result.code() == ResponseCode.SUCCESS)
                     session.latestStream().ifPresent(this::sendSettings);
                 answer(call, BrokerRequests.isTransient(result) ? Statuses.OK : Statuses.of(result));
-            }));
+            });
         }
     }
 
@@ -266,6 +266,10 @@ public final class Sessions {
         return session;
     }
 
+    private void registerFor(Call call, Session session, Consumer<Result> then) {
+        call.await(done -> register(session, call.caller(), done), then);
+    }
+
     private void register(Session session, Caller caller, Consumer<Result> then) {
         session.register(broker, caller, result -> {
             if (!session.survives(result) && !session.hasStream()) end(session);
@@ -279,7 +283,7 @@ public final class Sessions {
     /// For a receive call, the wait ends at the call's deadline. For a telemetry stream it has no limit, because
     /// some clients would not reopen a failed stream.
     private void registerAndAwaitGroup(Session session, Call call, Consumer<Result> then) {
-        register(session, call.caller(), call.awaiting(result -> {
+        registerFor(call, session, result -> {
             if (!session.survives(result) || !awaitsGroup(session)) then.accept(result);
             else
                 call.after(RETRY_NANOS, () -> {
@@ -288,7 +292,7 @@ public final class Sessions {
                         then.accept(new Result.Unknown("the new group is not stored yet"));
                     else registerAndAwaitGroup(session, call, then);
                 });
-        }));
+        });
     }
 
     private boolean awaitsGroup(Session session) {
