@@ -6,7 +6,6 @@ import io.trijet.protocol.Permission;
 import io.trijet.protocol.PullSysFlag;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.ResponseCode;
-import io.trijet.protocol.body.ConsumerRegistration;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.Subscription;
@@ -24,13 +23,13 @@ public sealed interface PullAdmission {
     record Rejected(int code, String why) implements PullAdmission {}
 
     /// The metadata against which a pull is validated. `topic` and `group` are null if they do not exist.
-    /// `membership` is null if the group has no connected member, and `subscription` is null if no member
+    /// `model` is null if the group has no connected member, and `subscription` is null if no member
     /// subscribes to the topic. `mayLackHeartbeat` is true for a client that pulls before its heartbeat, and
     /// filters by tag itself.
     record Known(
             @Nullable TopicConfig topic,
             @Nullable GroupConfig group,
-            @Nullable ConsumerRegistration membership,
+            @Nullable MessageModel model,
             @Nullable Subscription subscription,
             boolean mayLackHeartbeat) {}
 
@@ -93,13 +92,13 @@ public sealed interface PullAdmission {
     private static PullAdmission ofGroup(Request.Pull pull, Known known) {
         if (isServedUnfiltered(pull, known))
             return new Admitted(Subscription.ofTags(pull.topic(), Subscription.ALL, 0), Optional.empty());
-        if (known.membership == null || known.subscription == null) {
+        if (known.model == null || known.subscription == null) {
             return new Rejected(
                     ResponseCode.SUBSCRIPTION_NOT_EXIST,
                     "no heartbeat has registered a subscription of group " + pull.group() + " to topic "
                             + pull.topic());
         }
-        boolean broadcast = known.membership.model() == MessageModel.BROADCASTING;
+        boolean broadcast = known.model == MessageModel.BROADCASTING;
         if (broadcast && known.group != null && !known.group.broadcastEnabled()) {
             return new Rejected(
                     ResponseCode.NO_PERMISSION, "broadcast consumption is disabled for group " + pull.group());

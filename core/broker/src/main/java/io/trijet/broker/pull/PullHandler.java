@@ -84,6 +84,7 @@ public final class PullHandler implements Feature {
     private final Clock clock;
     private final Meter meter;
     private final PullServer server;
+    private final RetainedSubscriptions retained;
 
     public PullHandler(ShardContext context, Messages messages, Consumers consumers, SummedGauges gauges) {
         access = consumers.access;
@@ -111,6 +112,7 @@ public final class PullHandler implements Feature {
         validation = new PullValidation(consumers.stale, offsets, queues);
         server = new PullServer(
                 context, consumers, replication, validation, progress, answers, gauges, this::serveAgain);
+        retained = new RetainedSubscriptions(context);
         messages.arrivals.listen(queues);
         messages.arrivals.onFetched(this::wake);
         resets.listen((_, queue) -> wake(queue));
@@ -180,6 +182,8 @@ public final class PullHandler implements Feature {
                 commit(pulling);
                 progress.scanned(pulling);
                 server.serve(pulling, true);
+                if (known.subscription() != null && !exchange.isAnswered())
+                    retained.retain(known.subscription(), exchange);
             }
         }
     }
@@ -189,7 +193,7 @@ public final class PullHandler implements Feature {
         return new PullAdmission.Known(
                 topics.find(pull.topic()),
                 groups.find(pull.group()),
-                members == null ? null : members.first(),
+                members == null ? null : members.first().model(),
                 members == null ? null : members.subscriptions().get(pull.topic()),
                 CloseDetection.of(exchange.request().format()) == CloseDetection.ERRORS_ONLY);
     }

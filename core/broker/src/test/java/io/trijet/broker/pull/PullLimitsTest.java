@@ -120,6 +120,24 @@ final class PullLimitsTest {
         assertThat(bodies(pullAll(16_384, "a"))).containsExactly("wanted");
     }
 
+    @Test
+    void waiting_pulls_are_charged_once_for_each_large_subscription_that_they_keep() {
+        var tags = IntStream.range(0, 1_000).mapToObj(Integer::toString).collect(Collectors.joining("||"));
+        long bytes = Subscription.ofTags("T", tags, 1).roughBytes();
+        for (int version = 2; version < 5; version++) {
+            var subscription = Subscription.ofTags("T", tags + "||v" + version, version);
+            world.heartbeat(leader, consumer, "c1", "g", MessageModel.CLUSTERING, subscription);
+            for (int i = 0; i < 2; i++)
+                world.post(leader, consumer, RequestCode.PULL_MESSAGE, pull("g", "T", 0, 0, 2, 15_000, null, 1));
+            world.world.runFor(MILLI);
+        }
+
+        assertThat(memory.usedBytes(MemoryShare.POLLS)).isBetween(3 * bytes, 4 * bytes);
+        consumer.hangUp();
+        world.settle();
+        assertThat(memory.usedBytes(MemoryShare.POLLS)).isZero();
+    }
+
     /// Returns the memory for requests that is in use while a pull for the tag `a` gets its one message.
     private long usedByScan() {
         var fields = pull("g", "T", 0, 0, 4, 0, "a", 1);
