@@ -35,7 +35,10 @@ final class ApplyPageTest {
                 .map(ApplyPageTest::row)
                 .toList();
 
-        assertThat(Files.readAllLines(Path.of("..", "..", "docs", "apply.md"))).containsAll(rows);
+        var page = Files.readAllLines(Path.of("..", "..", "docs", "apply.md"));
+        assertThat(rows.stream().filter(row -> !page.contains(row)))
+                .as("rows that docs/apply.md lacks")
+                .isEmpty();
     }
 
     private static String row(Setting<?, ?> setting) {

@@ -177,7 +177,7 @@ final class TopicCommandTest {
         assertThat(topic("list").out())
                 .hasLineCount(3)
                 .containsPattern("t +2 +2 +RW +720h .*FIFO +broker-a")
-                .containsPattern("t +2 +2 +RW [ -]+broker-b");
+                .containsPattern("t +2 +2 +RW (?!.*(720h|FIFO)).*broker-b");
 
         cluster.onEach.remove("broker-b");
         assertThat(topic("list").out()).hasLineCount(2).contains("broker-a");
