@@ -174,7 +174,6 @@ class ConsoleTest extends ConsoleNode {
         assertThat(json("access").path("mayChange").asBoolean()).isTrue();
     }
 
-    /// A route is added to `answers.txt` with its answer. What stands there stays as long as programs may read it.
     @Test
     void a_deleted_group_is_no_consumer_of_a_topic_although_its_offsets_remain() throws Exception {
         deadLetter("poison");
@@ -194,6 +193,7 @@ class ConsoleTest extends ConsoleNode {
         assertThat(json("topic?name=T").path("consumers")).isEmpty();
     }
 
+    /// A route is added to `answers.txt` with its answer. What stands there stays as long as programs may read it.
     @Test
     void answers_have_the_fields_types_and_order_that_programs_rely_on() throws Exception {
         deadLetter("poison");
