@@ -52,6 +52,7 @@ import io.trijet.replication.RecoveryRequest;
 import io.trijet.replication.ReplicationView;
 import io.trijet.replication.ReplicationView.VotersView;
 import io.trijet.replication.TransferOutcome;
+import io.trijet.replication.clock.ClockDisagreement;
 import io.trijet.replication.clock.NodeClock;
 import io.trijet.replication.detector.FailureDetector;
 import io.trijet.replication.link.RelayingNetwork;
@@ -285,13 +286,7 @@ public final class BrokerNode implements AutoCloseable {
                         next, outcome -> whenKnown.accept(nodes.hasLeftBy(next) ? CallOutcome.applied() : outcome));
     }
 
-    /// Proposes a new list of cluster nodes, for callers that retry after any failure. `failure` receives the
-    /// error, or empty once `next` is committed.
-    public void changeNodes(NodeList next, Consumer<Optional<String>> failure) {
-        proposeNodes(next, outcome -> failure.accept(outcome.failureMessage()));
-    }
-
-    /// Reports why `changeNodes` would reject the list, on the first shard's lane; empty if it would not. Changes
+    /// Reports why `proposeNodes` would reject the list, on the first shard's lane; empty if it would not. Changes
     /// nothing.
     public void validateNodes(NodeList next, QueryCaller<Optional<NodeListRejection>> rejection) {
         var needed = stillNeeded(next);
@@ -400,7 +395,7 @@ public final class BrokerNode implements AutoCloseable {
 
     /// Records an operator's confirmation that this node's wall clock is correct. The callback runs on a lane with
     /// the reason for a rejection, or with empty on success.
-    public void confirmClock(Consumer<Optional<String>> rejection) {
+    public void confirmClock(Consumer<Optional<ClockDisagreement>> rejection) {
         clock.confirm(rejection);
     }
 

@@ -75,7 +75,7 @@ final class AgingCluster {
             var clients = node.config.own().broker();
             members.put(node.config.self(), new Address(clients.host(), clients.port() + 1));
         }
-        cluster.node(0).broker().changeNodes(NodeList.formed(members).withShard(NEW), _ -> {});
+        cluster.node(0).broker().proposeNodes(NodeList.formed(members).withShard(NEW), _ -> {});
         cluster.pass(Duration.ofSeconds(65));
     }
 

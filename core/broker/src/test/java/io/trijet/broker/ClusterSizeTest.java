@@ -48,7 +48,7 @@ final class ClusterSizeTest {
 
     private static Optional<String> rejection(TestCluster cluster, NodeList next) {
         var rejections = new ArrayList<Optional<String>>();
-        cluster.node(0).broker().changeNodes(next, rejections::add);
+        cluster.node(0).broker().proposeNodes(next, outcome -> rejections.add(outcome.failureMessage()));
         cluster.until(() -> !rejections.isEmpty());
         return rejections.getFirst();
     }

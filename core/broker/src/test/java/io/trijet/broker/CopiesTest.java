@@ -80,7 +80,7 @@ final class CopiesTest {
 
     private void change(NodeList list) {
         var rejections = new ArrayList<Optional<String>>();
-        cluster.nodes.getFirst().broker().changeNodes(list, rejections::add);
+        cluster.nodes.getFirst().broker().proposeNodes(list, outcome -> rejections.add(outcome.failureMessage()));
         cluster.until(() -> !rejections.isEmpty());
         assertThat(rejections.getFirst()).isEmpty();
         cluster.until(() -> listed().number() == list.number());

@@ -75,7 +75,7 @@ final class DisksTest {
 
     private Optional<String> change(NodeList list) {
         var rejections = new ArrayList<Optional<String>>();
-        cluster.node(0).broker().changeNodes(list, rejections::add);
+        cluster.node(0).broker().proposeNodes(list, outcome -> rejections.add(outcome.failureMessage()));
         cluster.until(() -> !rejections.isEmpty());
         return rejections.getFirst();
     }

@@ -116,7 +116,7 @@ final class FifoQueuesTest {
             var clients = node.config.own().broker();
             members.put(node.config.self(), new Address(clients.host(), clients.port() + 1));
         }
-        cluster.node(0).broker().changeNodes(NodeList.formed(members).withShard("broker-d"), _ -> {});
+        cluster.node(0).broker().proposeNodes(NodeList.formed(members).withShard("broker-d"), _ -> {});
         cluster.until(() -> cluster.nodes.stream()
                 .allMatch(
                         node -> !node.broker().nodeList().shards(Stage.READABLE).isEmpty()));

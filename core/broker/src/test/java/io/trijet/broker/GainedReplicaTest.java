@@ -75,7 +75,7 @@ final class GainedReplicaTest {
     private void setReplicationFactor(NodeList before, int factor) {
         var list = withFactor(before, factor);
         var rejections = new ArrayList<Optional<String>>();
-        cluster.node(0).broker().changeNodes(list, rejections::add);
+        cluster.node(0).broker().proposeNodes(list, outcome -> rejections.add(outcome.failureMessage()));
         cluster.until(() -> !rejections.isEmpty());
         assertThat(rejections.getFirst()).isEmpty();
         cluster.until(() -> cluster.node(0).broker().nodeList().number() == list.number());
@@ -156,7 +156,9 @@ final class GainedReplicaTest {
     void a_pull_that_arrives_before_the_copy_begins_goes_to_the_leader() {
         var client = new TestClient(cluster, node, SHARD);
         var pull = ConsumerWorld.pull("readers", "T", 1, 1, 6, 15_000, "*", 1);
-        cluster.node(0).broker().changeNodes(withFactor(cluster.node(0).broker().nodeList(), 0), _ -> {});
+        cluster.node(0)
+                .broker()
+                .proposeNodes(withFactor(cluster.node(0).broker().nodeList(), 0), _ -> {});
         cluster.until(() -> node.broker().nodeList().hasReplica(SHARD, node.config.self()));
 
         assertThat(pullUntilSent(client, pull, client.send(RequestCode.PULL_MESSAGE, pull)))

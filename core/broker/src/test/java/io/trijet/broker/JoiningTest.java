@@ -10,6 +10,8 @@ import io.trijet.controller.member.ClusterJoining;
 import io.trijet.controller.member.JoinRequests;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
+import io.trijet.protocol.CallOutcome;
+import io.trijet.protocol.CallOutcome.Applied;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.mode.ReplicationFactory;
 import io.trijet.world.LinkQuality;
@@ -47,8 +49,8 @@ final class JoiningTest {
         }
 
         @Override
-        public void change(NodeList next, Consumer<Optional<String>> rejection) {
-            node.broker().changeNodes(next, rejection);
+        public void change(NodeList next, Consumer<CallOutcome<Applied>> whenKnown) {
+            node.broker().proposeNodes(next, whenKnown);
         }
     }
 
@@ -205,7 +207,7 @@ final class JoiningTest {
 
     private Optional<String> rejection(NodeList next) {
         var rejections = new ArrayList<Optional<String>>();
-        cluster.node(0).broker().changeNodes(next, rejections::add);
+        cluster.node(0).broker().proposeNodes(next, outcome -> rejections.add(outcome.failureMessage()));
         cluster.until(() -> !rejections.isEmpty());
         return rejections.getFirst();
     }

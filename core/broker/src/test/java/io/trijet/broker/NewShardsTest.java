@@ -82,7 +82,9 @@ final class NewShardsTest {
         var known = cluster.node(0).broker().nodeList();
         var rejections = new ArrayList<Optional<String>>();
         var list = known.isAsFormed() ? NodeList.formed(members) : known;
-        cluster.node(0).broker().changeNodes(list.withShard(name), rejections::add);
+        cluster.node(0)
+                .broker()
+                .proposeNodes(list.withShard(name), outcome -> rejections.add(outcome.failureMessage()));
         cluster.until(() -> !rejections.isEmpty());
         return rejections.getFirst();
     }

@@ -49,7 +49,7 @@ final class OwnRemovalTest {
 
     private List<Optional<String>> ask(int node, NodeList next) {
         var rejections = new ArrayList<Optional<String>>();
-        cluster.node(node).broker().changeNodes(next, rejections::add);
+        cluster.node(node).broker().proposeNodes(next, outcome -> rejections.add(outcome.failureMessage()));
         return rejections;
     }
 

@@ -40,7 +40,7 @@ final class ShardGrowthTest {
         var placed = NodeList.formed(members)
                 .after(members.keySet(), new TreeMap<>(), Set.of())
                 .withReplicationFactor(3, 3);
-        cluster.node(0).broker().changeNodes(placed, _ -> {});
+        cluster.node(0).broker().proposeNodes(placed, _ -> {});
         return placed;
     }
 

@@ -273,7 +273,7 @@ final class StateBudgetTest {
 
     private Optional<String> change(NodeList list) {
         var rejections = new ArrayList<Optional<String>>();
-        cluster.node(0).broker().changeNodes(list, rejections::add);
+        cluster.node(0).broker().proposeNodes(list, outcome -> rejections.add(outcome.failureMessage()));
         cluster.until(() -> !rejections.isEmpty());
         return rejections.getFirst();
     }
@@ -372,7 +372,7 @@ final class StateBudgetTest {
         both.machine.heap(SMALL_HEAP);
         cluster.start();
         cluster.pass(REPORTED);
-        cluster.node(0).broker().changeNodes(list, _ -> {});
+        cluster.node(0).broker().proposeNodes(list, _ -> {});
         cluster.pass(Duration.ofSeconds(15));
         var clients = List.of(withBacklog(1), withBacklog(2));
         var apart = list.votersOf(2).stream()

@@ -111,7 +111,10 @@ final class StrandedClientsTest {
         var list = NodeList.formed(members)
                 .after(members.keySet(), new TreeMap<>(), Set.of())
                 .withReplicationFactor(3, 2);
-        cluster.node(0).broker().changeNodes(list, why -> assertThat(why).isEmpty());
+        cluster.node(0)
+                .broker()
+                .proposeNodes(
+                        list, outcome -> assertThat(outcome.failureMessage()).isEmpty());
         cluster.pass(Duration.ofSeconds(15));
         return list;
     }

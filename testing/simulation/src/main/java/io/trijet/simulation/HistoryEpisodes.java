@@ -117,7 +117,7 @@ final class HistoryEpisodes {
     private void relax(List<SimulatedMember> members, boolean isRelaxed) {
         var stage = applications.stage();
         for (var member : members) {
-            Optional<String> failure = stage.result(
+            Optional<IOException> failure = stage.result(
                     then -> member.broker().orElseThrow().parts().site().relax(isRelaxed, then));
             stage.expect("the rule of two zones is changed", failure, Optional.empty());
         }

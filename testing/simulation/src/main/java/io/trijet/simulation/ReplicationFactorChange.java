@@ -4,9 +4,10 @@ package io.trijet.simulation;
 import io.trijet.broker.BrokerNode;
 import io.trijet.cluster.config.NodeList;
 import io.trijet.environment.NodeId;
+import io.trijet.protocol.CallOutcome;
+import io.trijet.protocol.CallOutcome.Applied;
 import io.trijet.replication.ReplicationView.VotersView;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -31,8 +32,8 @@ record ReplicationFactorChange(ScenarioCluster stage) {
         var next = nodes.after(racks.keySet(), new TreeMap<>(), Set.of())
                 .withRacks(racks)
                 .withReplicationFactor(factor, cluster.shards().size());
-        Optional<String> rejection = stage.result(then -> controller().changeNodes(next, then));
-        return rejection.isEmpty();
+        CallOutcome<Applied> outcome = stage.result(then -> controller().proposeNodes(next, then));
+        return outcome.value().isPresent();
     }
 
     /// Returns the voters that the node list assigns to each shard.

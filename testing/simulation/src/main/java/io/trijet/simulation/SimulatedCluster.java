@@ -10,6 +10,8 @@ import io.trijet.controller.member.NodesRenumberedException;
 import io.trijet.environment.Address;
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.NodeId;
+import io.trijet.protocol.CallOutcome;
+import io.trijet.protocol.CallOutcome.Applied;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.ReplicationMetric;
@@ -203,9 +205,9 @@ final class SimulatedCluster {
             }
 
             @Override
-            public void change(NodeList next, Consumer<Optional<String>> rejection) {
-                broker.changeNodes(next, rejection.andThen(why -> {
-                    if (why.isEmpty()) situations.met(Situation.NODE_JOINED);
+            public void change(NodeList next, Consumer<CallOutcome<Applied>> whenKnown) {
+                broker.proposeNodes(next, whenKnown.andThen(outcome -> {
+                    if (outcome.value().isPresent()) situations.met(Situation.NODE_JOINED);
                 }));
             }
         };

@@ -61,8 +61,8 @@ final class SimulatedShardAddition {
     private void add(BrokerNode broker) {
         var known = broker.nodeList();
         var next = (known.isAsFormed() ? cluster.formedNodes() : known).withShard(shard);
-        broker.changeNodes(next, rejection -> {
-            if (rejection.isEmpty()) cluster.situations().met(Situation.SHARD_ADDED);
+        broker.proposeNodes(next, outcome -> {
+            if (outcome.value().isPresent()) cluster.situations().met(Situation.SHARD_ADDED);
         });
     }
 

@@ -128,7 +128,8 @@ final class SimulatedVoterChanges {
                 .withReplicationFactor(
                         replicationFactor, broker.config().added().count(known));
         int asking = changeCount;
-        broker.changeNodes(next, rejection -> {
+        broker.proposeNodes(next, outcome -> {
+            var rejection = outcome.failureMessage();
             cluster.situations().met(rejection.isEmpty() ? Situation.VOTERS_WANTED : Situation.VOTERS_REFUSED);
             if (rejection.isPresent()) return;
             follow(next);

@@ -144,7 +144,7 @@ final class DivergedNodeListsTest {
         voters.addAll(coming.keySet());
         var next = before.after(voters, coming, Set.of());
         var rejections = new ArrayList<Optional<String>>();
-        broker.changeNodes(next, rejections::add);
+        broker.proposeNodes(next, outcome -> rejections.add(outcome.failureMessage()));
         scene.until("the list is logged", () -> !rejections.isEmpty());
         assertThat(rejections).containsExactly(Optional.empty());
         members(machines).forEach(member -> member.belongsTo(next));

@@ -49,7 +49,7 @@ final class GrownRecoveryTest {
 
     private void change(NodeList next) {
         var rejections = new ArrayList<Optional<String>>();
-        scene.leader().broker().orElseThrow().changeNodes(next, rejections::add);
+        scene.leader().broker().orElseThrow().proposeNodes(next, outcome -> rejections.add(outcome.failureMessage()));
         scene.until("the list is logged", () -> !rejections.isEmpty());
         assertThat(rejections).containsExactly(Optional.empty());
     }

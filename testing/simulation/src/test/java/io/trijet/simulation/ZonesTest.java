@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.simulation.checker.Guarantee;
 import io.trijet.simulation.checker.SendOutcome;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +17,7 @@ final class ZonesTest {
     private static final ZoneLayout TWO_ZONES = new ZoneLayout(2, true, false);
 
     static void relax(Scene scene, int number, boolean isRelaxed) {
-        var failures = new ArrayList<Optional<String>>();
+        var failures = new ArrayList<Optional<IOException>>();
         scene.member(number).broker().orElseThrow().parts().site().relax(isRelaxed, failures::add);
         scene.until("it is stored", () -> !failures.isEmpty());
         assertThat(failures).containsExactly(Optional.empty());

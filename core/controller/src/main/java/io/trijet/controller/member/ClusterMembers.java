@@ -63,12 +63,6 @@ public final class ClusterMembers implements Feature {
         }
     }
 
-    /// Proposes a node list, for callers that retry after any failure. `failure` receives the error, or empty once
-    /// `next` is committed.
-    void change(NodeList next, Consumer<Optional<String>> failure) {
-        propose(next, outcome -> failure.accept(outcome.failureMessage()));
-    }
-
     /// Proposes a list, through the leader if that is another node. Calls `whenKnown` on the lane.
     public void propose(NodeList next, Consumer<CallOutcome<Applied>> whenKnown) {
         boolean isElsewhere =
@@ -87,7 +81,10 @@ public final class ClusterMembers implements Feature {
     /// is expected to try again later.
     void changeBecause(String reason, NodeList next) {
         LOG.info("nodes=\"{}\" because {}", next, reason);
-        change(next, rejection -> rejection.ifPresent(why -> LOG.warn("node list not changed why=\"{}\"", why)));
+        propose(
+                next,
+                outcome ->
+                        outcome.failureMessage().ifPresent(why -> LOG.warn("node list not changed why=\"{}\"", why)));
     }
 
     private void forward(NodeList next, Consumer<CallOutcome<Applied>> whenKnown) {

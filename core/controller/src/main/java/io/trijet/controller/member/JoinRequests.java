@@ -9,11 +9,12 @@ import io.trijet.environment.Environment;
 import io.trijet.environment.Lane;
 import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
+import io.trijet.protocol.CallOutcome;
+import io.trijet.protocol.CallOutcome.Applied;
 import io.trijet.protocol.HeapBytes;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -55,9 +56,8 @@ public final class JoinRequests {
         /// Returns the current node list, on which the next change must be based.
         NodeList nodes();
 
-        /// Proposes a node list. `rejection` is called on any thread with the reason for a rejection, or with
-        /// empty once `next` is committed.
-        void change(NodeList next, Consumer<Optional<String>> rejection);
+        /// Proposes a node list. Calls `whenKnown` on any thread.
+        void change(NodeList next, Consumer<CallOutcome<Applied>> whenKnown);
     }
 
     public JoinRequests(Cluster cluster, NodeConfig config, DiskReports disks, Environment environment, Lane lane) {
@@ -106,10 +106,11 @@ public final class JoinRequests {
         isChanging = true;
         cluster.change(
                 next,
-                rejection -> lane.post(() -> {
+                outcome -> lane.post(() -> {
                     isChanging = false;
-                    var why = rejection.orElse("");
-                    if (rejection.isEmpty()) LOG.info("nodes=\"{}\" because new nodes asked to join", next);
+                    var failure = outcome.failureMessage();
+                    var why = failure.orElse("");
+                    if (failure.isEmpty()) LOG.info("nodes=\"{}\" because new nodes asked to join", next);
                     else if (!why.equals(rejected)) LOG.warn("join request of new nodes rejected why=\"{}\"", why);
                     rejected = why;
                 }));

@@ -135,9 +135,9 @@ public final class NewShards implements Feature {
     private void change(NodeList next) {
         isProposing = true;
         LOG.info("nodes=\"{}\" because every node has the new broker names", next);
-        members.change(next, rejection -> {
+        members.propose(next, outcome -> {
             isProposing = false;
-            rejection.ifPresent(why -> LOG.warn("broker names not changed why=\"{}\"", why));
+            outcome.failureMessage().ifPresent(why -> LOG.warn("broker names not changed why=\"{}\"", why));
         });
     }
 }

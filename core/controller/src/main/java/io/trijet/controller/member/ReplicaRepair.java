@@ -65,9 +65,9 @@ public final class ReplicaRepair implements Feature {
     private void change(NodeList next) {
         isProposing = true;
         LOG.info("nodes=\"{}\" because a node has stayed down or has returned", next);
-        members.change(next, rejection -> {
+        members.propose(next, outcome -> {
             isProposing = false;
-            rejection.ifPresent(this::warn);
+            outcome.failureMessage().ifPresent(this::warn);
         });
     }
 

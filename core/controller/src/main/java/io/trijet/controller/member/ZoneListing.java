@@ -3,6 +3,7 @@ package io.trijet.controller.member;
 
 import io.trijet.cluster.config.NodeList;
 import io.trijet.environment.NodeId;
+import io.trijet.protocol.CallOutcome;
 import io.trijet.replication.site.NodeSite;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.feature.Feature;
@@ -50,16 +51,16 @@ public final class ZoneListing implements Feature {
         }
         if (differing.isEmpty() || !mayChange.getAsBoolean()) return;
         isProposing = true;
-        members.change(
+        members.propose(
                 new NodeList(list.number() + 1, list.nodes(), list.added(), list.placement()).withRacks(differing),
-                rejection -> {
+                outcome -> {
                     isProposing = false;
-                    if (rejection.isEmpty()) return;
+                    if (!(outcome instanceof CallOutcome.Failure<?> failure)) return;
                     notBeforeNanos = context.clock().nanos() + RETRY_NANOS;
                     LOG.warn(
                             "replicas are not yet spread across these zones zones={} why=\"{}\"",
                             differing,
-                            rejection.get());
+                            failure.message());
                 });
     }
 }

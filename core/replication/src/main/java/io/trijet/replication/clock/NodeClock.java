@@ -193,14 +193,14 @@ public final class NodeClock implements Clock {
     }
 
     /// Applies an operator's confirmation that this node's wall clock is correct. The `rejection` callback runs on
-    /// the `node` lane, with an error message or, on success, with an empty value. Thread-safe.
-    public void confirm(Consumer<Optional<String>> rejection) {
+    /// the `node` lane, with the disagreement or, on success, with an empty value. Thread-safe.
+    public void confirm(Consumer<Optional<ClockDisagreement>> rejection) {
         lane.post(() -> {
             long nanos = wall.nanos();
             long own = ownOrigin(nanos);
             decide();
             if (isAgreed && time.choice().used() != own) {
-                rejection.accept(trouble());
+                rejection.accept(trouble().map(ClockDisagreement::new));
                 return;
             }
             time = TimeInUse.known(ClockRule.Choice.of(own, own, nanos), List.of(), nanos);

@@ -131,9 +131,9 @@ public final class NodeSite implements Sites {
     }
 
     /// Suspends or restores this node's requirement to store messages in two zones before acknowledging them. The
-    /// callback runs on the `node` lane. It receives an error message, or an empty value once the change is
+    /// callback runs on the `node` lane. It receives the disk's error, or an empty value once the change is
     /// durable.
-    public void relax(boolean wanted, Consumer<Optional<String>> failure) {
+    public void relax(boolean wanted, Consumer<Optional<IOException>> failure) {
         lane.post(() -> {
             try {
                 var disk = environment.disk();
@@ -150,7 +150,7 @@ public final class NodeSite implements Sites {
                 reports.sendToAll();
                 failure.accept(Optional.empty());
             } catch (IOException e) {
-                failure.accept(Optional.of("cannot write to the data directory: " + e.getMessage()));
+                failure.accept(Optional.of(e));
             }
         });
     }

@@ -62,10 +62,10 @@ final class NodeClockTest {
                 .isCloseTo(Duration.ofDays(100).toNanos(), within(SECOND));
         assertThat(others).allMatch(other -> other.trouble().isEmpty());
 
-        var rejection = new ArrayList<Optional<String>>();
+        var rejection = new ArrayList<Optional<ClockDisagreement>>();
         clock.confirm(rejection::add);
         world.runFor(SECOND);
-        assertThat(rejection.getFirst().orElseThrow()).contains("ahead of the other members'");
+        assertThat(rejection.getFirst().orElseThrow().message()).contains("ahead of the other members'");
 
         wrong.clock().setWall(0);
         world.runFor(3 * SECOND);
@@ -137,7 +137,7 @@ final class NodeClockTest {
         world.runFor(SECOND);
         assertThat(clock.ageMillis(stored)).as("after another start").isLessThan(2 * MINUTE_MILLIS);
 
-        var rejection = new ArrayList<Optional<String>>();
+        var rejection = new ArrayList<Optional<ClockDisagreement>>();
         clock.confirm(rejection::add);
         world.runFor(SECOND);
         assertThat(rejection).containsExactly(Optional.empty());

@@ -101,7 +101,7 @@ record ControlChanges(NodeQueries queries, HttpAccess access, String firstShard)
                 "request to set two-zone acknowledgement to {} remote={}",
                 isRelaxed ? "relaxed" : "enforced",
                 remote(request));
-        queries.relaxZones(isRelaxed).ifPresent(why -> {
+        queries.relaxZones(isRelaxed).failureMessage().ifPresent(why -> {
             throw new Problem(409, "Not changed", why, "GET /v1/replication shows the current setting");
         });
         send(response, queries.zones());
@@ -111,7 +111,8 @@ record ControlChanges(NodeQueries queries, HttpAccess access, String firstShard)
         change(request);
         LOG.info("the clock was confirmed remote={}", remote(request));
         queries.confirmClock().ifPresent(why -> {
-            throw new Problem(409, "Clock not confirmed", why, "correct the clock of this node or of the other nodes");
+            throw new Problem(
+                    409, "Clock not confirmed", why.message(), "correct the clock of this node or of the other nodes");
         });
         send(response, new ClockResult(true));
     }

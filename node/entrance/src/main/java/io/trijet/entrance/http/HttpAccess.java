@@ -184,7 +184,7 @@ final class HttpAccess {
                 ? node.rejection(given.get(), needed, what, host)
                 : node.rejection(
                         logins.person(request).orElseThrow(() -> Problem.tokenRequired(tokenFile)), needed, what, host);
-        if (why.isPresent()) throw Problem.denied(why.get());
+        if (why.isPresent()) throw Problem.denied(why.get().message());
     }
 
     /// Returns whether the content type is JSON, which a page of another site cannot send without a CORS preflight

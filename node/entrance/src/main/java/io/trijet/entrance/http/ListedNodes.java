@@ -8,7 +8,9 @@ import io.trijet.config.ServerConfig;
 import io.trijet.controller.member.JoinRequests;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
-import io.trijet.protocol.text.InvalidValue;
+import io.trijet.protocol.CallOutcome;
+import io.trijet.protocol.CallOutcome.Applied;
+import io.trijet.protocol.CallOutcome.Reason;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -39,22 +41,25 @@ public record ListedNodes(ServerConfig config, BrokerNode node) implements JoinR
 
     /// Validates and submits the new node list on a virtual thread, because resolving host names may block.
     @Override
-    public void change(NodeList next, Consumer<Optional<String>> rejection) {
+    public void change(NodeList next, Consumer<CallOutcome<Applied>> whenKnown) {
         Thread.ofVirtual().name("node list").start(() -> {
-            var why = allowsChanges() ? invalidAddress(next).map(InvalidValue::message) : Optional.of(DISABLED);
-            if (why.isPresent()) rejection.accept(why);
-            else node.changeNodes(next, rejection);
+            var why = allowsChanges() ? invalidAddress(next) : rejected(Reason.OTHER, DISABLED);
+            why.ifPresentOrElse(whenKnown, () -> node.proposeNodes(next, whenKnown));
         });
     }
 
-    private Optional<InvalidValue> invalidAddress(NodeList next) {
+    private static Optional<CallOutcome<Applied>> rejected(Reason reason, String message) {
+        return Optional.of(new CallOutcome.Rejected<>(reason, message));
+    }
+
+    private Optional<CallOutcome<Applied>> invalidAddress(NodeList next) {
         var known = nodes().nodes().stream().map(Listed::address).toList();
         try {
             for (var listed : next.nodes())
                 if (!known.contains(listed.address())) config.memberAddresses().check(listed.node(), listed.address());
             return Optional.empty();
         } catch (IllegalArgumentException e) {
-            return Optional.of(new InvalidValue(String.valueOf(e.getMessage())));
+            return rejected(Reason.INVALID, String.valueOf(e.getMessage()));
         }
     }
 }

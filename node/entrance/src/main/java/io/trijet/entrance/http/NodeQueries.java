@@ -28,11 +28,13 @@ import io.trijet.protocol.access.OperatorAccess;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.replication.PromoteOutcome;
 import io.trijet.replication.TransferOutcome;
+import io.trijet.replication.clock.ClockDisagreement;
 import io.trijet.runtime.BlockedLoopDetector;
 import io.trijet.shard.view.NodeView;
 import io.trijet.storage.index.Checkpoints;
 import io.trijet.storage.kept.KeptFetchRequest;
 import io.trijet.storage.kept.KeptFetchResponse;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -165,7 +167,7 @@ public final class NodeQueries implements MessageLocator {
 
     /// Confirms that the node's clock is correct. Returns the reason if the confirmation is rejected, and otherwise
     /// empty.
-    Optional<String> confirmClock() {
+    Optional<ClockDisagreement> confirmClock() {
         return required(SHORT_TIMEOUT, answer -> requiredNode().confirmClock(answer));
     }
 
@@ -178,11 +180,17 @@ public final class NodeQueries implements MessageLocator {
                 ofNodes, requiredNode().config().settings().site().needsTwoZones() ? 2 : 1, site.isRelaxed());
     }
 
-    /// Relaxes or enforces two-zone acknowledgement. Returns the reason for a failure, or empty on success.
-    Optional<String> relaxZones(boolean isRelaxed) {
+    /// Relaxes or enforces two-zone acknowledgement.
+    CallOutcome<Applied> relaxZones(boolean isRelaxed) {
         if (isRelaxed && !requiredNode().config().settings().site().needsTwoZones())
-            return Optional.of("this node has ack-zones = 1: there is nothing to relax");
-        return required(LONG_TIMEOUT, answer -> requiredNode().parts().site().relax(isRelaxed, answer));
+            return new CallOutcome.Rejected<>(
+                    CallOutcome.Reason.INVALID, "this node has ack-zones = 1: there is nothing to relax");
+        Optional<IOException> failure =
+                required(LONG_TIMEOUT, answer -> requiredNode().parts().site().relax(isRelaxed, answer));
+        if (failure.isEmpty()) return CallOutcome.applied();
+        return new CallOutcome.Rejected<>(
+                CallOutcome.Reason.OTHER,
+                "cannot write to the data directory: " + failure.get().getMessage());
     }
 
     NodeView requiredView() {
@@ -282,22 +290,18 @@ public final class NodeQueries implements MessageLocator {
 
     /// Returns the reason why a user is denied the needed access, or empty if it is granted. `what` and `host` are
     /// used for logging.
-    Optional<String> rejection(Credentials given, OperatorAccess needed, String what, String host) {
-        return requiredNode()
-                .access()
-                .operators()
-                .rejection(given, needed, what, host)
-                .map(Denial::message);
+    Optional<Denial> rejection(Credentials given, OperatorAccess needed, String what, String host) {
+        return requiredNode().access().operators().rejection(given, needed, what, host);
     }
 
     /// Returns the reason why a logged-in person is denied the needed access, or empty if the person's roles grant
     /// it.
-    Optional<String> rejection(Person person, OperatorAccess needed, String what, String host) {
+    Optional<Denial> rejection(Person person, OperatorAccess needed, String what, String host) {
         return requiredNode()
                 .access()
                 .operators()
                 .rejection(person.name(), person.roles(), needed, what, host)
-                .map(why -> why.message() + " " + person.explanation());
+                .map(why -> new Denial(why.message() + " " + person.explanation()));
     }
 
     /// Returns the names of the cluster's roles.

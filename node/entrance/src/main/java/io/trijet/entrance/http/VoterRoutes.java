@@ -111,13 +111,11 @@ record VoterRoutes(NodeQueries queries, HttpAccess access, Supplier<ServerConfig
                 !next.nodes().equals(before.nodes()) || !next.placement().equals(before.placement());
         if (isNew) {
             reject(NodeListRule.needsDown(
-                            before, next, queries.requiredNode().config().shards(), down())
-                    .map(NodeListRejection::message));
+                    before, next, queries.requiredNode().config().shards(), down()));
             var removed = new TreeSet<>(left);
             removed.addAll(leaving);
             LinkSurvey.requireOtherRelay(queries, removed, "Nodes not changed", "add a node that reaches both");
-            if (ControlChanges.isDryRun(body))
-                reject(queries.validateNodes(next).map(NodeListRejection::message));
+            if (ControlChanges.isDryRun(body)) reject(queries.validateNodes(next));
             else change(next, request);
         }
         send(response, voters());
@@ -145,9 +143,9 @@ record VoterRoutes(NodeQueries queries, HttpAccess access, Supplier<ServerConfig
         Problem.requireApplied(queries.proposeNodes(next), "Nodes not changed", "GET /v1/voters lists the voters");
     }
 
-    private static void reject(Optional<String> rejection) {
+    private static void reject(Optional<NodeListRejection> rejection) {
         rejection.ifPresent(why -> {
-            throw new Problem(409, "Nodes not changed", why, "GET /v1/voters lists the voters");
+            throw new Problem(409, "Nodes not changed", why.message(), "GET /v1/voters lists the voters");
         });
     }
 

@@ -137,7 +137,9 @@ final class MembershipRoutesTest {
         var listed = new ListedNodes(member.config, member.broker());
         var coming = new TreeMap<>(Map.of(new NodeId("n3"), new Address(host, 10912)));
         var rejection = new CompletableFuture<Optional<String>>();
-        listed.change(listed.nodes().after(member.broker().members(), coming, Set.of()), rejection::complete);
+        listed.change(
+                listed.nodes().after(member.broker().members(), coming, Set.of()),
+                outcome -> rejection.complete(outcome.failureMessage()));
         return cluster.await(rejection);
     }
 
