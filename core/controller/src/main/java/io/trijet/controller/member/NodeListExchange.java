@@ -73,7 +73,12 @@ public final class NodeListExchange implements Feature {
     private final class Incoming implements ReportChannel.Listener<NodeList> {
         @Override
         public void received(NodeId from, NodeList list) {
-            if (!isRival(list)) nodes.report(list);
+            try {
+                if (!isRival(list)) nodes.report(list);
+            } catch (IllegalArgumentException _) {
+                // Another node's list must not stop this one.
+                context.meter().add(FORMAT.malformed(), 1);
+            }
         }
 
         @Override
