@@ -107,6 +107,18 @@ final class BrokerRoutes {
         return settled;
     }
 
+    /// Returns whether a route with these broker names would omit a known leader, whose port is not known yet.
+    boolean lacksLeaderAddress(Collection<String> names) {
+        if (config.publicAddress().isPresent()) return false;
+        for (var name : names) {
+            int number = config.shardNumber(name);
+            if (config.added().isComing(number)) continue;
+            var leader = leaders.of(number);
+            if (leader.isPresent() && !clients.isKnown(leader.get(), number)) return true;
+        }
+        return false;
+    }
+
     private SortedMap<Long, String> addresses(int number) {
         var one = config.publicAddress();
         return one.isEmpty()

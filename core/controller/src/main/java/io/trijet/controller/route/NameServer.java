@@ -129,6 +129,11 @@ public final class NameServer implements Feature {
                     "No topic route info in name server for the topic: " + request.topic());
             return;
         }
+        if (!request.ownBrokers() && routes.lacksLeaderAddress(onEach.keySet())) {
+            // The client would use a route without the leader for half a minute. This way it keeps its current one.
+            exchange.abandon("a leader has yet to report its client addresses to this node");
+            return;
+        }
         var ordered = machine.state().keyValues(Names.ORDERED_TOPICS_NAMESPACE);
         var order = Optional.ofNullable(ordered.get(request.topic()));
         var fifo = new FifoQueues(context.config(), machine.state());
