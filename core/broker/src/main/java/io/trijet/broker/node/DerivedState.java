@@ -3,6 +3,9 @@ package io.trijet.broker.node;
 
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.CachedReads;
+import io.trijet.environment.Job;
+import io.trijet.environment.Job.Next;
+import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.shard.feature.Feature;
 import io.trijet.shard.index.DerivedIndexes;
@@ -147,15 +150,19 @@ final class DerivedState {
         if (reader == null) {
             reader = machine.load(state);
             loading = reader;
-            continueLoading(reader);
+            startLoading(reader);
         }
         return reader.isAtEnd();
     }
 
-    private void continueLoading(SnapshotReader reader) {
-        if (loading != reader || reader.isAtEnd()) return;
-        reader.readPiece();
-        parts.services().context().lane().yieldThen(() -> continueLoading(reader));
+    private void startLoading(SnapshotReader reader) {
+        Job.Step step = () -> {
+            if (loading != reader || reader.isAtEnd()) return Next.DONE;
+            reader.readPiece();
+            return Next.MORE;
+        };
+        Job.in(parts.services().context().lane(), "parsing a snapshot", ReadPriority.BACKGROUND, step)
+                .run();
     }
 
     /// Installs another member's checkpoint. If the log starts before `position`, those records are indexed again;

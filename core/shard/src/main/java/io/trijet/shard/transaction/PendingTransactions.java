@@ -2,6 +2,9 @@
 package io.trijet.shard.transaction;
 
 import io.trijet.cluster.config.TransactionLimits;
+import io.trijet.environment.Job;
+import io.trijet.environment.Job.Next;
+import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.name.Names;
@@ -15,7 +18,6 @@ import io.trijet.storage.StorageContext;
 import io.trijet.storage.index.Checkpoints;
 import io.trijet.storage.index.LogIndex;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Map;
@@ -323,22 +325,18 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
         savedPosition = position;
         var snapshot = new PendingSnapshot(pending.values());
         writing = snapshot;
-        flushStep(snapshot, position);
+        long at = position;
+        Job.in(context.lane(), "pending transactions at " + at, ReadPriority.BACKGROUND, () -> flushStep(snapshot, at))
+                .run();
     }
 
-    private void flushStep(PendingSnapshot snapshot, long at) {
-        if (writing != snapshot) return;
-        if (!snapshot.writeSome(context.tuned(STEP))) {
-            context.lane().yieldThen(() -> flushStep(snapshot, at));
-            return;
-        }
+    private Next flushStep(PendingSnapshot snapshot, long at) throws IOException {
+        if (writing != snapshot) return Next.DONE;
+        if (!snapshot.writeSome(context.tuned(STEP))) return Next.MORE;
         writing = null;
-        try {
-            // A postponed save is retried after more log is indexed; until then a restart replays more.
-            files.save(at, snapshot.bytes(), () -> {});
-        } catch (IOException e) {
-            throw new UncheckedIOException("pending transactions at " + at, e);
-        }
+        // A postponed save is retried after more log is indexed; until then a restart replays more.
+        files.save(at, snapshot.bytes(), () -> {});
+        return Next.DONE;
     }
 
     // ---- Truncation and deletion
