@@ -13,7 +13,7 @@ import static io.trijet.environment.MemoryShare.STATISTICS;
 ///
 /// A minimum lets a holder work while others have filled its share, so that, for example, producers cannot stop
 /// consumers. Minimums overdraw the share, which is why the budget adds them up and limits the sum.
-@SuppressWarnings("ImmutableEnumChecker") // A minimum is a record of primitives.
+@SuppressWarnings("ImmutableEnumChecker")
 public enum MemoryHolder {
     REPLICATED_STATE(MemoryShare.STATE),
     INDEXES(MemoryShare.INDEXES),
@@ -93,6 +93,7 @@ public enum MemoryHolder {
     HTTP_RESPONSES(REQUESTS);
 
     final MemoryShare share;
+    /// A record of primitives, and so immutable.
     final MemoryMinimum minimum;
 
     MemoryHolder(MemoryShare share) {
