@@ -6,6 +6,7 @@ import io.trijet.environment.Job;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.ReadPriority;
+import io.trijet.environment.Scope;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.message.BatchBody;
@@ -19,6 +20,7 @@ import io.trijet.shard.request.Charge;
 import io.trijet.shard.request.Exchange;
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -26,13 +28,17 @@ import org.jspecify.annotations.Nullable;
 /// Validates and encodes a batch of many messages in steps that yield, and then appends it in one task as one record.
 ///
 /// Later sends to its topic wait behind it, so that they keep their order. Nothing has any effect before the append, so
-/// the waiting sends are routed again if this node stops leading. Owned by the shard's lane.
+/// the waiting sends are routed again in the task in which this node stops appending: a later one would let new sends
+/// overtake them. Owned by the shard's lane.
 final class LargeBatches {
     /// The number of messages, and the size of their properties, that one task validates.
     private static final Tunable STEP_COUNT = new Tunable("LargeBatches.STEP_COUNT", 1024, 2);
 
     private static final Tunable STEP_PROPERTIES_BYTES =
             new Tunable("LargeBatches.STEP_PROPERTIES_BYTES", 256 << 10, 1024);
+
+    /// The size of the waiting sends that one task stores. It takes many, so that a busy topic catches up.
+    private static final Tunable STEP_BODY_BYTES = new Tunable("LargeBatches.STEP_BODY_BYTES", 256 << 10, 1);
 
     /// A send with its own body. `charge` covers that copy and the encoded messages.
     private record Waiting(Request.Send send, Exchange exchange, Charge charge) {}
@@ -68,6 +74,9 @@ final class LargeBatches {
 
     private @Nullable Progress progress;
 
+    /// The scope at whose end the waiting sends are routed again.
+    private @Nullable Scope watched;
+
     /// Creates an instance. `handler` takes a send whose turn has come, and that needs no steps.
     LargeBatches(
             ShardContext context,
@@ -81,7 +90,7 @@ final class LargeBatches {
         memory = context.account(MemoryHolder.HANDLED_REQUESTS);
         stepCount = context.tuned(STEP_COUNT);
         stepPropertiesBytes = context.tuned(STEP_PROPERTIES_BYTES);
-        storing = Job.in(context.lane(), "storing large batches", ReadPriority.CLIENT, this::step);
+        storing = Job.inEach(leadership::appendScope, "storing large batches", ReadPriority.CLIENT, this::step);
     }
 
     /// Returns whether the send is a large batch, or would overtake one. Without leadership it is rejected at once.
@@ -100,14 +109,33 @@ final class LargeBatches {
         waiting.add(added);
         waitingCounts.merge(send.topic(), 1, Integer::sum);
         storing.wake();
+        var scope = leadership.appendScope();
+        if (scope.equals(watched)) return;
+        watched = scope;
+        scope.whenClosed(this::rerouteAll);
+    }
+
+    /// Passes the waiting sends on in their order, unless the shard is closing and so ends them itself.
+    private void rerouteAll() {
+        var all = List.copyOf(waiting);
+        waiting.clear();
+        waitingCounts.clear();
+        progress = null;
+        if (!context.lane().isOpen()) return;
+        for (var each : all)
+            if (!each.exchange.isAnswered()) each.exchange.guard(() -> each.exchange.reroute(each.send.body()));
     }
 
     private Job.Next step() {
-        var first = waiting.peek();
-        if (first == null) return Job.Next.DONE;
-        if (!first.exchange.isAnswered()) first.exchange.guard(() -> advance(first));
-        if (first.exchange.isAnswered()) progress = null;
-        if (progress == null) leave(waiting.remove());
+        long leftBytes = context.tuned(STEP_BODY_BYTES);
+        for (int left = stepCount; left > 0 && leftBytes > 0 && !waiting.isEmpty(); left--) {
+            var first = waiting.element();
+            if (!first.exchange.isAnswered()) first.exchange.guard(() -> advance(first));
+            if (first.exchange.isAnswered()) progress = null;
+            if (progress != null) break;
+            leave(waiting.remove());
+            leftBytes -= first.send.body().byteSize();
+        }
         return waiting.isEmpty() ? Job.Next.DONE : Job.Next.MORE;
     }
 
@@ -121,8 +149,7 @@ final class LargeBatches {
     private void advance(Waiting first) {
         var before = progress;
         progress = null;
-        if (!leadership.isHere()) first.exchange.reroute(first.send.body());
-        else if (before == null && !isLarge(first.send)) handler.accept(first.send, first.exchange);
+        if (before == null && !isLarge(first.send)) handler.accept(first.send, first.exchange);
         else advanceBatch(first, before);
     }
 

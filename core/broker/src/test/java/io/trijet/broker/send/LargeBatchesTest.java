@@ -127,6 +127,50 @@ final class LargeBatchesTest {
     }
 
     @Test
+    void sends_that_arrive_during_a_transfer_do_not_overtake_the_waiting_batches() {
+        var next = world.node(0).equals(leader) ? world.node(1) : world.node(0);
+        var sends = new ArrayList<Integer>();
+        world.settle();
+        for (int i = 0; i < 4; i++) sends.add(world.postBatch(leader, line, "T", BODIES, _ -> ""));
+        leader.lane().post(() -> leader.broker().transfer(ConsumerWorld.SHARD, next.machine.id(), _ -> {}));
+        for (int passes = 0; passes < 8; passes++)
+            afterPasses(passes, () -> sends.add(world.postSend(leader, line, "T", 0, "later", "")));
+        world.settle();
+
+        assertThat(sends.stream()
+                        .map(send -> number(await(send), "queueOffset"))
+                        .toList())
+                .hasSize(12)
+                .isSorted();
+    }
+
+    /// Otherwise a busy topic would never catch up, and each of its sends would be written alone.
+    @Test
+    void the_sends_behind_a_large_batch_are_stored_together() {
+        var other = new ArrayList<Integer>();
+        leader.machine.stepTakes(ConsumerWorld.MILLI);
+        world.postBatch(leader, line, "T", BODIES, _ -> "");
+        for (int i = 0; i < 100; i++) world.postSend(leader, line, "T", 0, "later", "");
+        afterPasses(10, () -> other.add(world.postSend(leader, line, "other", 0, "x", "")));
+        world.settle();
+
+        assertThat(line.answered()).hasSize(102).endsWith(other.getFirst());
+    }
+
+    private void afterPasses(int count, Runnable task) {
+        leader.lane().post(count == 0 ? task : () -> leader.lane().yieldThen(() -> afterPasses(count - 1, task)));
+    }
+
+    @Test
+    void a_leader_that_drains_sends_a_waiting_batch_away() {
+        world.settle();
+        int batch = world.postBatch(leader, line, "T", BODIES, _ -> "");
+        leader.lane().post(() -> leader.broker().drain(() -> {}));
+
+        assertThat(await(batch).code()).isIn(ResponseCode.GO_AWAY, ResponseCode.SUCCESS);
+    }
+
+    @Test
     void a_slave_without_a_master_rejects_a_large_batch() {
         var pair = ConsumerWorld.of(ReplicationMode.SYNC, 2);
         pair.createTopic("T", 1);

@@ -36,7 +36,9 @@ public final class Appender {
     /// The scope of the term in which this node leads; closed while it does not.
     private Scope leading;
 
-    private boolean fenced;
+    /// A child of `leading` that is closed while a transfer blocks appends.
+    private Scope appending;
+
     private boolean storedOnlyReported = true;
     private long lastTimestamp;
     private Lane.@Nullable Timer alarm;
@@ -49,13 +51,14 @@ public final class Appender {
         this.clock = context.clock();
         this.lane = context.lane();
         this.leading = Scope.closedOn(lane);
+        this.appending = leading;
         this.timeoutNanos = context.config().limits().get(Limit.SLAVE_TIMEOUT);
         this.commitLatency = new AppendLatency(clock.nanos());
     }
 
     /// Returns whether records may be appended now.
     public boolean isOpen() {
-        return isLeading() && !fenced;
+        return isLeading() && appending.isOpen();
     }
 
     /// Returns true while this node is the leader, even if new appends are blocked for a leadership transfer.
@@ -67,6 +70,11 @@ public final class Appender {
     /// truncated. It is closed already while the node does not lead.
     public Scope termScope() {
         return leading;
+    }
+
+    /// Returns a scope that closes as soon as `isOpen` turns false, which a transfer causes before the term ends.
+    public Scope appendScope() {
+        return appending;
     }
 
     /// Returns false if the write must be rejected because this `sync` master has no slave in sync.
@@ -99,7 +107,8 @@ public final class Appender {
 
     /// Blocks or unblocks appends. Used during a leadership transfer.
     public void fence(boolean isFenced) {
-        fenced = isFenced;
+        if (isFenced) appending.close();
+        else if (!appending.isOpen()) appending = Scope.on(leading);
     }
 
     /// Returns the store time for the next message: the wall-clock time, but not earlier than the previous store
@@ -184,7 +193,7 @@ public final class Appender {
         leadsFrom = log.end();
         topicDeletionEnd = 0;
         leading = Scope.on(lane);
-        fenced = false;
+        appending = Scope.on(leading);
     }
 
     /// Stops accepting appends when leadership ends, and completes all pending appends with `UNKNOWN`.

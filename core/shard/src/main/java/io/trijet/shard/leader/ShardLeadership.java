@@ -55,6 +55,11 @@ public final class ShardLeadership {
         return appender.termScope();
     }
 
+    /// Returns a scope that closes as soon as `isHere` turns false; see `Appender.appendScope`.
+    public Scope appendScope() {
+        return appender.appendScope();
+    }
+
     /// Returns false if the write must be rejected because no slave is in sync; see `Write`.
     public boolean admits(Write write) {
         return appender.admits(write, false);
