@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Combines the reads of a method whose caller may be within `CachedReads.attempt`. Outside an attempt they
 /// are ordinary reads.
@@ -20,6 +22,18 @@ public final class NestedReads {
         }
         try {
             CachedReads.attemptEach(items, read);
+        } catch (ColdReadException cold) {
+            throw abort(cold);
+        }
+    }
+
+    /// Returns the result of `read`. If it is cold, aborts the caller's attempt with the next items too, as
+    /// `CachedReads.attemptAhead` does.
+    public static <T, I, E extends Exception> T ahead(
+            CachedReads.Read<T, E> read, Supplier<Stream<I>> next, ColdReadException.Probe<I, E> probe) throws E {
+        if (CachedReads.mode() != CachedReads.Mode.ABORT) return read.call();
+        try {
+            return CachedReads.attemptAhead(read, next, probe);
         } catch (ColdReadException cold) {
             throw abort(cold);
         }

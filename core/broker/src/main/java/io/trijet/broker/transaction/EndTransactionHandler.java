@@ -2,10 +2,9 @@
 package io.trijet.broker.transaction;
 
 import io.trijet.cluster.BrokerMetric;
-import io.trijet.environment.CachedReads;
-import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Job;
 import io.trijet.environment.Job.Next;
+import io.trijet.environment.NestedReads;
 import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.Request;
@@ -62,9 +61,6 @@ final class EndTransactionHandler implements Feature {
 
     /// Whether the last step ended because the first waiting decision found no append capacity.
     private boolean isBusy;
-
-    /// Whether the current step has found the half message of the first waiting decision to be cold.
-    private boolean isCold;
 
     /// The total size of the half messages read so far. A rollback appends little, but reads the whole message.
     private long readBytes;
@@ -152,21 +148,20 @@ final class EndTransactionHandler implements Feature {
 
     /// Applies a bounded number of waiting decisions. A decision that arrives before its half message is indexed
     /// keeps waiting.
-    private Next decideSome() throws ColdReadException {
+    private Next decideSome() {
         isBusy = false;
-        isCold = false;
         long stepEnd = readBytes + context.tuned(STEP_BYTES);
         for (int i = 0; i < context.tuned(STEP) && readBytes < stepEnd && isNextReady(); i++) {
             var decision = takeFirst();
             decision.exchange.guard(() -> decide(decision));
         }
-        if (isCold) loadAhead();
-        return isCold || isNextReady() ? Next.MORE : Next.DONE;
+        return isNextReady() ? Next.MORE : Next.DONE;
     }
 
     private boolean isNextReady() {
         var next = waiting.peekFirst();
-        return next != null && !isBusy && !isCold && decisions.isReady() && next.halfPosition < pending.position();
+        if (next == null || isBusy || deciding.isWaiting()) return false;
+        return decisions.isReady() && next.halfPosition < pending.position();
     }
 
     private void decide(Decision decision) {
@@ -177,14 +172,20 @@ final class EndTransactionHandler implements Feature {
             else decision.exchange.answer(Response.ok());
             return;
         }
-        var found = CachedReads.ifCached(() -> find(decision));
-        isCold = found.isEmpty();
-        if (isCold) waiting.addFirst(counted(decision));
-        else decide(decision, found.orElseThrow());
+        var found = deciding.readOrLoad(() -> find(decision));
+        if (found.isEmpty()) waiting.addFirst(counted(decision));
+        else decide(decision, found.get());
     }
 
+    /// Reads the decision's half message. If it is cold, the load covers those of the next decisions too. All of them
+    /// wait, so that none overtakes another.
     private Found find(Decision decision) {
-        return parts.finder().find(decision.request, decision.exchange.request());
+        return NestedReads.ahead(
+                () -> parts.finder().find(decision.request, decision.exchange.request()),
+                () -> waiting.stream()
+                        .limit(context.tuned(STEP) - 1L)
+                        .filter(later -> pending.undecided(later.halfPosition) != null),
+                later -> parts.finder().touch(later.request));
     }
 
     /// Responds to a repeated decision once the first one is committed. A one-way request gets no response, so it
@@ -192,18 +193,6 @@ final class EndTransactionHandler implements Feature {
     private void awaitFirstDecision(Exchange exchange) {
         if (exchange.request().isOneWay() || !parts.writer().tryWhenSafe(outcome -> stored(exchange, outcome)))
             exchange.answer(Write.UNCOMMITTED);
-    }
-
-    /// Makes the job load the half messages of the first decision and of the next ones. All of them wait, so that
-    /// none overtakes another.
-    private void loadAhead() throws ColdReadException {
-        var _ = CachedReads.attemptAhead(
-                () -> find(waiting.getFirst()),
-                () -> waiting.stream()
-                        .limit(context.tuned(STEP))
-                        .skip(1)
-                        .filter(later -> pending.undecided(later.halfPosition) != null),
-                later -> parts.finder().touch(later.request));
     }
 
     private void decide(Decision decision, Found found) {
