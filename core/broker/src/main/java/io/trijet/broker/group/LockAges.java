@@ -17,6 +17,7 @@ import io.trijet.shard.state.QueueLock;
 import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.storage.index.QueueKey;
+import java.util.List;
 import java.util.OptionalLong;
 
 /// The leader's knowledge of how old each queue lock is. Owned by the shard's lane.
@@ -100,8 +101,8 @@ public final class LockAges {
         return ledFromMillis + (context.clock().nanos() - ledFromNanos) / 1_000_000;
     }
 
-    void take(LockKey key) {
-        renewals.take(key, nowMillis());
+    void take(List<LockKey> keys) {
+        renewals.take(keys, nowMillis());
     }
 
     void renew(LockKey key) {

@@ -6,6 +6,7 @@ import io.trijet.environment.Tuning;
 import io.trijet.shard.state.LockAge;
 import io.trijet.storage.index.QueueKey;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -44,20 +45,21 @@ final class LockRenewals {
         renewals.clear();
     }
 
-    /// Records that the lock has a new owner.
-    void take(LockKey key, long nowMillis) {
-        put(key, new Renewal(nowMillis, LockAge.PRESENT, nowMillis));
+    /// Records that the locks get a new owner. They need not be locked yet, so the purge comes first.
+    void take(List<LockKey> keys, long nowMillis) {
+        purgeUnlessRoomFor(keys.size());
+        for (var key : keys) renewals.put(key, new Renewal(nowMillis, LockAge.PRESENT, nowMillis));
     }
 
     void set(LockKey key, LockAge age) {
         long takenMillis = of(key).map(Renewal::takenMillis).orElse(Renewal.UNKNOWN);
-        put(key, new Renewal(age.renewedMillis(), age.absentMillis(), takenMillis));
+        if (!renewals.containsKey(key)) purgeUnlessRoomFor(1);
+        renewals.put(key, new Renewal(age.renewedMillis(), age.absentMillis(), takenMillis));
     }
 
-    private void put(LockKey key, Renewal renewal) {
-        renewals.put(key, renewal);
-        if (renewals.size() <= room) return;
-        renewals.keySet().removeIf(known -> !known.equals(key) && !isLocked.test(known));
+    private void purgeUnlessRoomFor(int count) {
+        if (renewals.size() + count <= room) return;
+        renewals.keySet().removeIf(isLocked.negate());
         room = Math.max(minKept, 2 * renewals.size());
     }
 

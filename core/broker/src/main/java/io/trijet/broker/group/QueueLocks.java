@@ -12,7 +12,6 @@ import io.trijet.protocol.body.LockedQueues;
 import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.body.QueueLockRequest;
 import io.trijet.protocol.name.Language;
-import io.trijet.protocol.text.InvalidValue;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.Replication;
@@ -147,9 +146,7 @@ public final class QueueLocks implements Feature {
                     ResponseCode.INVALID_PARAMETER,
                     requested.queues().size() + " queues in one request; at most " + MAX_AT_ONCE
                             + " can be locked at once: request the others separately"));
-        return NameRules.validateClientId(requested.clientId())
-                .map(InvalidValue::message)
-                .map(why -> Response.reject(ResponseCode.INVALID_PARAMETER, why));
+        return NameRules.validateClientId(requested.clientId()).map(Response::invalid);
     }
 
     /// Locks the queues. Called once leadership is confirmed, so no other node can have granted them.
@@ -222,18 +219,17 @@ public final class QueueLocks implements Feature {
             List<MessageQueue> wanted,
             Exchange exchange) {
         var group = requested.group();
-        var before = machine.state();
         var change = new StateChange.QueuesLocked(
                 group, lock, wanted.stream().map(QueueLocks::key).toList());
         long proposal = ++proposals;
-        boolean proposed =
-                machine.propose(change, outcome -> onLockOutcome(outcome, requested, held, wanted, proposal, exchange));
+        var keys = wanted.stream().map(queue -> sharedKey(group, queue)).toList();
+        // These come first, so that not even an exception leaves a lock that looks committed or expired.
+        ages.take(keys.stream().filter(key -> !lock.owner().equals(owner(key))).toList());
+        for (var key : keys) uncommitted.put(key, proposal);
+        boolean proposed = machine.propose(
+                change,
+                outcome -> exchange.guard(() -> onLockOutcome(outcome, requested, held, wanted, proposal, exchange)));
         assert proposed : "a leader proposes";
-        for (var queue : wanted) {
-            var key = sharedKey(group, queue);
-            if (!lock.owner().equals(before.lockOwner(group, key.queue()))) ages.take(key);
-            uncommitted.put(key, proposal);
-        }
         exchange.expireAfter(COMMIT_TIMEOUT_NANOS, () -> exchange.answer(locked(held)));
     }
 

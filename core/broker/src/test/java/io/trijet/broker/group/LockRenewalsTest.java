@@ -8,7 +8,9 @@ import io.trijet.environment.Tuning;
 import io.trijet.shard.state.LockAge;
 import io.trijet.storage.index.QueueKey;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class LockRenewalsTest {
@@ -17,7 +19,7 @@ final class LockRenewalsTest {
 
     @Test
     void a_renewal_keeps_the_time_at_which_the_lock_was_taken() {
-        renewals.take(key(0), 100);
+        renewals.take(List.of(key(0)), 100);
         renewals.set(key(0), LockAge.renewedAt(200));
         assertThat(renewals.of(key(0))).hasValue(new LockRenewals.Renewal(200, LockAge.PRESENT, 100));
 
@@ -29,7 +31,7 @@ final class LockRenewalsTest {
     void groups_that_are_made_and_deleted_for_ever_leave_nothing_behind() {
         for (int i = 0; i < 10 * LockRenewals.MIN_KEPT.standard(); i++) {
             locked.add(key(i));
-            renewals.take(key(i), i);
+            renewals.take(List.of(key(i)), i);
             locked.remove(key(i));
         }
         assertThat(renewals.count()).isLessThanOrEqualTo(LockRenewals.MIN_KEPT.standard());
@@ -40,9 +42,20 @@ final class LockRenewalsTest {
         int count = 10 * LockRenewals.MIN_KEPT.standard();
         for (int i = 0; i < count; i++) {
             locked.add(key(i));
-            renewals.take(key(i), i);
+            renewals.take(List.of(key(i)), i);
         }
         assertThat(renewals.count()).isEqualTo(count);
+    }
+
+    @Test
+    void locks_that_are_taken_together_are_kept_before_their_record_is_applied() {
+        var keys = IntStream.range(0, 3 * LockRenewals.MIN_KEPT.standard())
+                .mapToObj(LockRenewalsTest::key)
+                .toList();
+
+        renewals.take(keys, 100);
+
+        assertThat(renewals.count()).isEqualTo(keys.size());
     }
 
     private static LockKey key(int group) {
