@@ -73,9 +73,9 @@ public final class ConsumerOffsets {
     }
 
     /// Commits a consumer's offset, which is ignored while an operator's reset of the queue is pending. Returns the
-    /// reason if the offset cannot be stored, and otherwise empty.
-    public Optional<String> commit(String group, QueueKey queue, long queueOffset) {
-        var fault = machine.fault(group, List.of(queue)).map(Response::remark);
+    /// error response if the offset cannot be stored, and otherwise empty.
+    public Optional<Response> commit(String group, QueueKey queue, long queueOffset) {
+        var fault = machine.fault(group, List.of(queue));
         if (fault.isPresent() || machine.commitOffset(group, queue, queueOffset)) return fault;
         var key = new OffsetKey(group, queue);
         if (answersWithoutLeader()) remember(key, queueOffset);
@@ -99,7 +99,7 @@ public final class ConsumerOffsets {
 
     /// Commits an offset only if it is higher than the current one. Used for offsets that a follower received while
     /// there was no leader, because the consumer may have advanced on this node since.
-    Optional<String> commitIfFurther(String group, QueueKey queue, long queueOffset) {
+    Optional<Response> commitIfFurther(String group, QueueKey queue, long queueOffset) {
         var known = committed(group, queue);
         boolean isFurther = known.isEmpty() || queueOffset > known.getAsLong();
         return isFurther ? commit(group, queue, queueOffset) : Optional.empty();

@@ -242,7 +242,7 @@ public final class OffsetHandler implements Feature {
             var fault = isForwarded
                     ? offsets.commitIfFurther(request.group(), queue, request.queueOffset())
                     : offsets.commit(request.group(), queue, request.queueOffset());
-            if (exchange.rejectIfPresent(fault.map(why -> Response.reject(ResponseCode.SYSTEM_BUSY, why)))) return;
+            if (exchange.rejectIfPresent(fault)) return;
             if (isFirst && parts.leadership.isHere() && !exchange.request().isOneWay()) confirmFirst(exchange);
             else exchange.answer(Response.ok());
         }

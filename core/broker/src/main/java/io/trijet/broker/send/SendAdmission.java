@@ -145,7 +145,7 @@ public final class SendAdmission {
 
     private Decision.@Nullable Reject createHere(TopicConfig topic) {
         var fault = topicCreator.createHere(topic);
-        if (fault.isPresent()) return new Decision.Reject(ResponseCode.SYSTEM_BUSY, fault.get());
+        if (fault.isPresent()) return Decision.Reject.of(fault.get(), Reason.OTHER);
         context.meter().add(BrokerMetric.TOPICS_CREATED_BY_SENDS, 1);
         return null;
     }

@@ -46,7 +46,7 @@ final class SendWriter {
     /// Has the topic created, and then passes a copy of the send to `again`, which must validate it anew.
     void createTopic(Request.Send send, Decision.Accept accept, Exchange exchange, Consumer<Request.Send> again) {
         var kept = withOwnBody(send);
-        topicCreator.create(accept.topic(), exchange, () -> again.accept(kept));
+        topicCreator.create(accept.topic(), kept.body().byteSize(), exchange, () -> again.accept(kept));
     }
 
     /// Returns a send whose body stays valid after the handler's call.

@@ -6,9 +6,12 @@ import io.trijet.controller.edit.EditPlanner;
 import io.trijet.controller.edit.PendingDeletions;
 import io.trijet.controller.topic.TopicAdministration;
 import io.trijet.dispatch.route.RequestRouter;
+import io.trijet.environment.MemoryAccount;
+import io.trijet.environment.MemoryHolder;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.name.Names;
@@ -62,6 +65,7 @@ public final class TopicCreator {
     private final PendingDeletions deletions;
     private final Map<String, PendingCreation> creations = new HashMap<>();
     private final WaitQueue<String, Waiter> waiters;
+    private final MemoryAccount memory;
 
     /// Creates an instance. Shards other than the first learn from `shared` that a topic has been created.
     public TopicCreator(ShardContext context, Parts parts, SharedCatalog shared, PendingDeletions deletions) {
@@ -69,6 +73,7 @@ public final class TopicCreator {
         this.parts = parts;
         this.deletions = deletions;
         waiters = new WaitQueue<>(context, parts.parked, new Departing());
+        memory = context.account(MemoryHolder.HANDLED_REQUESTS);
         if (!context.isFirst()) shared.listen(() -> context.lane().post(this::resumeWaiters));
     }
 
@@ -90,16 +95,26 @@ public final class TopicCreator {
 
     /// Creates the topic in this shard's log, or returns an error if the replicas lack the memory for it. Valid
     /// only on the first shard, which stores all topics.
-    public Optional<String> createHere(TopicConfig topic) {
+    public Optional<Response> createHere(TopicConfig topic) {
         var records = EditPlanner.autoCreate(context.config(), parts.machine.state(), parts.level, List.of(topic));
         var admission = parts.machine.admission();
-        if (!admission.admits(records)) return Optional.of(admission.reject());
+        if (!admission.admits(records))
+            return Optional.of(Response.reject(ResponseCode.SYSTEM_BUSY, admission.reject()));
         for (var record : records) parts.machine.propose(record, AppendListener.NOBODY);
         return Optional.empty();
     }
 
-    /// Requests the topic's creation and runs `then` once it can be used; on failure, ends the exchange.
-    public void create(TopicConfig topic, Exchange exchange, Runnable then) {
+    /// Requests the topic's creation and runs `then` once it can be used; on failure, ends the exchange. `then` keeps a
+    /// message of `bytes`, which is not the request's own body if that is a send-back.
+    public void create(TopicConfig topic, long bytes, Exchange exchange, Runnable then) {
+        long moreBytes = bytes - exchange.request().body().byteSize();
+        if (moreBytes > 0) {
+            if (!memory.admits(moreBytes)) {
+                exchange.abandon(memory.reject());
+                return;
+            }
+            exchange.retainIn(memory).set(moreBytes);
+        }
         long deadlineNanos = context.clock().nanos() + context.config().limits().get(Limit.REQUEST_BUDGET);
         var rejection = waiters.add(topic.name(), exchange, deadlineNanos, new Waiter(topic.name(), exchange, then));
         // An asynchronous producer retries after a closed connection, but not after an error.
