@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,9 +53,8 @@ final class SettingCommandsTest {
     }
 
     private static CommandSpec create(Object command) {
-        return CommandLineProgram.parserOf(command)
-                .getSubcommands()
-                .get("create")
+        return Objects.requireNonNull(
+                        CommandLineProgram.parserOf(command).getSubcommands().get("create"))
                 .getCommandSpec();
     }
 
@@ -90,11 +90,12 @@ final class SettingCommandsTest {
             for (var example : setting.type().input().examples()) {
                 var parser = CommandLineProgram.parserOf(new GroupCommand());
                 parser.parseArgs("create", "g", option(setting, example));
-                var options = parser.getSubcommands().get("create").getMixins().values().stream()
-                        .filter(SettingOptions.class::isInstance)
-                        .map(SettingOptions.class::cast)
-                        .findFirst()
-                        .orElseThrow();
+                var options =
+                        Objects.requireNonNull(parser.getSubcommands().get("create")).getMixins().values().stream()
+                                .filter(SettingOptions.class::isInstance)
+                                .map(SettingOptions.class::cast)
+                                .findFirst()
+                                .orElseThrow();
                 assertThat(options.patch(GroupSettings.ALL)).isEqualTo(setting.patch(ConfigPatch.NONE, example));
             }
         }

@@ -84,7 +84,7 @@ final class GrpcPortTest {
         return new CallListener() {
             private final AtomicLong chargedBytes = new AtomicLong();
 
-            /// Charges the call as the real service does.
+            // Charges the call as the real service does.
             private void charge(long bytes) {
                 rig.memory.open(MemoryHolder.GRPC_CALLS).reserve(bytes - chargedBytes.getAndSet(bytes));
             }
