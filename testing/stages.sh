@@ -111,10 +111,14 @@ stage_long-browser() {
 # ---- Jobs
 
 unit_tests() {
-  local module
+  local module short=(--scan-classpath target/test-classes --exclude-tag long)
   # The longest first, so that the processors are done together.
   for module in $(modules broker server simulation tools consensus); do
-    [ "$module" = integration ] || share "$module" junit "$module" --scan-classpath target/test-classes --exclude-tag long
+    case $module in
+      integration) ;;
+      broker) share "$module" partly_optimized junit "$module" "${short[@]}" ;;
+      *) share "$module" junit "$module" "${short[@]}" ;;
+    esac
   done
 }
 
@@ -152,6 +156,11 @@ briefly() { export JDK_JAVA_OPTIONS=$short_lived && "$@"; }
 
 # optimized junit ...: for tests that compute long enough for that compiler.
 optimized() { compiler_options='' "$@"; }
+
+# partly_optimized junit ...: for many short tests of the same code, where it pays off only on the hottest methods.
+partly_optimized() {
+  compiler_options='-XX:Tier4InvocationThreshold=15000 -XX:Tier4CompileThreshold=40000 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000' "$@"
+}
 
 format() { JAVA_HOME=$jdk "$root/package/launcher/maven" -B -ntp -q -Dstyle.color=never spotless:check; }
 
