@@ -435,12 +435,19 @@ class SingleNodeTest {
 
     @Test
     void a_send_that_is_queued_for_a_closing_shard_is_given_back() {
-        var client = started();
+        var machine = cluster.node(0).machine;
+        machine.loops(8);
+        cluster.start();
+        var client = new TestClient(cluster, cluster.node(0), machine.lane("another"));
         client.sendMessage("T", "first");
-        var memory = cluster.node(0).machine.environment().memory();
+        var memory = machine.environment().memory();
 
+        machine.lane(TestCluster.SHARD).stallUntil(cluster.world.nanos() + 100_000_000);
         cluster.node(0).broker().close();
         client.sendMessage("T", 0, "second", MessageProperties.NONE);
+        cluster.pass(Duration.ofMillis(50));
+        assertThat(memory.usedBytes(MemoryShare.REQUESTS)).isPositive();
+
         cluster.pass(Duration.ofSeconds(1));
 
         assertThat(client.isClosed).isTrue();

@@ -38,6 +38,7 @@ import io.trijet.shard.message.MessageFinder.Found;
 import io.trijet.shard.request.ArrivedRequest;
 import io.trijet.shard.request.RequestGuard;
 import io.trijet.shard.request.RequestSteps;
+import io.trijet.shard.request.WaitingRoom;
 import io.trijet.shard.view.ShardStatus;
 import io.trijet.storage.Log;
 import io.trijet.storage.index.Checkpoints;
@@ -124,12 +125,12 @@ public final class ReplicaHandle implements ShardEndpoint {
 
     @Override
     public void unsent(ArrivedRequest own, NodeId leader) {
-        post(() -> replica.requests().unsent(own, leader));
+        post(() -> replica.requests().unsent(own, leader), () -> own.giveBack(WaitingRoom.CLOSED));
     }
 
     @Override
     public void givenBack(ArrivedRequest own, NodeId by) {
-        post(() -> replica.requests().givenBack(own, by));
+        post(() -> replica.requests().givenBack(own, by), () -> own.giveBack(WaitingRoom.CLOSED));
     }
 
     @Override

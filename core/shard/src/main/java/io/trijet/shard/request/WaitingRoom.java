@@ -81,7 +81,8 @@ public final class WaitingRoom {
     /// Passes a new exchange to `handler`, and charges its request unless it has ended by then.
     public void enter(ArrivedRequest request, Consumer<Exchange> handler) {
         var exchange = new Exchange(request, this);
-        handler.accept(exchange);
+        if (context.lane().isOpen()) handler.accept(exchange);
+        else exchange.cutOff(CLOSED);
         exchange.ensureCharged();
     }
 
