@@ -190,7 +190,7 @@ public final class PopHandler implements Feature {
         switch (outcome) {
             case Outcome.Found(var batch) -> deliver(pop, batch, begunNanos);
             case Outcome.Available() -> answers.respondAvailable(pop);
-            case Outcome.Unstarted() -> answers.start(pop, () -> serve(pop));
+            case Outcome.Unstarted() -> answers.start(pop, pop.exchange().resuming(() -> serve(pop)));
             case Outcome.NotLeading() -> answers.rejectAsFollower(pop);
             case Outcome.Unfinished() -> pause(search);
             case Outcome.Cold() -> awaitLoad(search.pop(), isStale);

@@ -132,9 +132,11 @@ final class LockOrder {
             hasEnded = true;
             timer.cancel();
             turns.runningCount--;
-            while (!turns.waiting.isEmpty()
-                    && turns.admits(turns.waiting.getFirst().request()))
-                start(new Turn(owner, turns), turns.waiting.removeFirst().withdraw());
+            for (var next = turns.waiting.peek(); next != null; next = turns.waiting.peek()) {
+                if (!next.isAnswered() && !turns.admits(next.request())) break;
+                turns.waiting.remove();
+                if (!next.isAnswered()) start(new Turn(owner, turns), next.withdraw());
+            }
             if (turns.runningCount == 0) byOwner.remove(owner);
         }
     }
