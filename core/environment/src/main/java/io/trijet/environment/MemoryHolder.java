@@ -45,6 +45,8 @@ public enum MemoryHolder {
     ROUTED_POLLS(POLLS, kibibytes(128)),
     /// The receive calls of gRPC consumers.
     RECEIVES(POLLS),
+    /// The receive calls that have no room to wait, and pop only once.
+    BRIEF_RECEIVES(POLLS, mebibytes(1).strict()),
     /// The cold reads of consumers.
     CONSUMER_LOADS(POLLS, kibibytes(256).perShard()),
 
@@ -53,8 +55,8 @@ public enum MemoryHolder {
     GRPC_CALLS(REQUESTS, percentOfHeap(2)),
     /// The changes of invisible time that sessions request for their consumers.
     SESSION_REQUESTS(REQUESTS),
-    /// Responses to receive calls whose bodies wait to be decompressed.
-    COMPRESSED_RESPONSES(REQUESTS, kibibytes(256)),
+    /// Responses to receive calls whose bodies wait to be decompressed. The minimum fits several large ones.
+    COMPRESSED_RESPONSES(REQUESTS, mebibytes(4)),
     /// Requests and responses that a quota delays. Quotas matter most under overload.
     THROTTLED(REQUESTS, mebibytes(2).strict()),
     /// Requests that wait for a leader or for its response.
@@ -85,8 +87,9 @@ public enum MemoryHolder {
     CLIENT_PUSHES(REQUESTS, mebibytes(1)),
     /// The headers of replies that wait for their client's confirmation.
     REPLY_HEADERS(REQUESTS, mebibytes(4)),
-    /// The long lists that are being encoded. The minimum fits a page of topics or groups, as tools request them.
-    LISTS(REQUESTS, mebibytes(4).strict()),
+    /// The long lists that are being encoded or read page by page. Older tools request all topics or groups at once,
+    /// so the minimum is not strict.
+    LISTS(REQUESTS, mebibytes(2)),
     /// Responses whose size depends on what clients have stored, while they are encoded.
     ENCODED_RESPONSES(REQUESTS, mebibytes(1).strict()),
     /// Messages that are being sent over HTTP.

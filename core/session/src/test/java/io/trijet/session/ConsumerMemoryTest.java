@@ -192,6 +192,21 @@ final class ConsumerMemoryTest {
         assertThat(consumer.receive(request)).hasSize(1);
     }
 
+    @Test
+    void a_receive_with_many_tags_is_busy_once_the_receives_that_cannot_wait_have_used_their_minimum() {
+        producer.send(TOPIC, properties -> properties.setTag("paid"));
+        fill(MemoryShare.POLLS);
+        var brief = memory.open(MemoryHolder.BRIEF_RECEIVES);
+        brief.reserve(brief.minimumBytes());
+        var request = TestClient.receiving(TOPIC);
+        request.getFilterExpressionBuilder().setExpression("other||".repeat(100) + "paid");
+
+        assertThat(codeOf(consumer.begin(request.build(), Duration.ofSeconds(8))))
+                .isEqualTo(Code.TOO_MANY_REQUESTS);
+        assertThat(consumer.receive()).hasSize(1);
+        assertThat(brief.heldBytes()).isEqualTo(brief.minimumBytes());
+    }
+
     /// A tenth of each body cannot be compressed.
     private void sendCompressed(int count, int bodyBytes) throws IOException {
         var noise = new byte[bodyBytes / 10];
@@ -225,6 +240,9 @@ final class ConsumerMemoryTest {
     @Test
     void compressed_messages_without_room_come_again_and_the_attempt_does_not_count() throws IOException {
         sendCompressed(24, 300_000);
+        var queued = memory.open(MemoryHolder.COMPRESSED_RESPONSES);
+        long queuedBytes = queued.minimumBytes() - (256 << 10);
+        queued.reserve(queuedBytes);
         var producers = fill(MemoryShare.REQUESTS);
         var receives = Stream.generate(() -> beginReceive(2)).limit(12).toList();
         assertThat(receives.stream().map(this::codeOf)).containsOnly(Code.OK, Code.TOO_MANY_REQUESTS);
@@ -237,7 +255,7 @@ final class ConsumerMemoryTest {
                 .allMatch(each -> each.getBody().size() == 300_000
                         && each.getSystemProperties().getDeliveryAttempt() == 1);
         cluster.pass(Duration.ofSeconds(1));
-        assertThat(memory.usedBytes(MemoryShare.REQUESTS)).isEqualTo(producers.heldBytes());
+        assertThat(memory.usedBytes(MemoryShare.REQUESTS)).isEqualTo(producers.heldBytes() + queuedBytes);
     }
 
     @Test

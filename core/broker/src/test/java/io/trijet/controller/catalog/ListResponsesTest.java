@@ -98,25 +98,23 @@ final class ListResponsesTest {
     }
 
     @Test
-    void a_full_budget_rejects_the_whole_list_of_groups_and_serves_its_pages() {
+    void a_full_budget_serves_one_long_list_at_a_time() {
         create(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP_LIST, "groupConfigList", "groupName");
         var leader = world.leader();
         var budget = leader.machine.environment().memory();
         var others = budget.open(MemoryHolder.HTTP_RESPONSES);
         others.set(budget.limitBytes(MemoryShare.REQUESTS));
         var otherList = budget.open(MemoryHolder.LISTS);
-        otherList.reserve(otherList.minimumBytes() / 2);
         var line = world.connect();
         int code = RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG;
 
-        var whole = world.ask(leader, line, code, Fields.NONE);
-        var page = world.ask(leader, line, code, Fields.of("groupSeq", "0", "maxGroupNum", "2000"));
+        otherList.set(otherList.minimumBytes() - 1);
+        assertThat(world.ask(leader, line, code, Fields.NONE).code()).isEqualTo(ResponseCode.SUCCESS);
+        otherList.set(otherList.minimumBytes());
+        assertThat(world.ask(leader, line, code, Fields.NONE).code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
 
-        assertThat(List.of(whole.code(), page.code())).containsExactly(ResponseCode.SYSTEM_BUSY, ResponseCode.SUCCESS);
         otherList.set(0);
         assertThat(budget.usedBytes(MemoryShare.REQUESTS)).isEqualTo(others.heldBytes());
-        others.set(0);
-        assertThat(world.ask(leader, line, code, Fields.NONE).code()).isEqualTo(ResponseCode.SUCCESS);
     }
 
     private void fillNamespace() {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// than an election timeout.
 ///
 /// Requests are served in order, so only one response is built at a time. Its text is charged to the memory budget,
-/// and a list that has no room is rejected as busy. Owned by the first shard's lane.
+/// and a list that the budget does not admit is rejected as busy. Owned by the first shard's lane.
 public final class ListResponses {
     private static final Tunable VALUES_PER_STEP = new Tunable("ListResponses.VALUES_PER_STEP", 20_000, 640);
     private static final Tunable BYTES_PER_STEP = new Tunable("ListResponses.BYTES_PER_STEP", 256 << 10, 64);

@@ -35,13 +35,14 @@ public final class GroupAdministration implements Feature {
     private final NodeConfig config;
     private final StateMachine machine;
     private final EditHandler edits;
-    private final PagedList<GroupConfig> pages = new PagedList<>();
+    private final PagedList<GroupConfig> pages;
     private final ListResponses lists;
 
     public GroupAdministration(
             ShardContext context, StateMachine machine, EditHandler edits, SubscriptionGroups groups) {
         config = context.config();
         lists = new ListResponses(context);
+        pages = new PagedList<>(context.lane(), context.clock(), context.memory());
         this.machine = machine;
         this.edits = edits;
         this.groups = groups;

@@ -43,7 +43,7 @@ public final class TopicAdministration implements Feature {
     private final PendingDeletions deletions;
     private final BrokerTopics topics;
     private final ClusterTopics cluster;
-    private final PagedList<TopicConfig> pages = new PagedList<>();
+    private final PagedList<TopicConfig> pages;
     private final ListResponses lists;
 
     public TopicAdministration(
@@ -54,6 +54,7 @@ public final class TopicAdministration implements Feature {
             PendingDeletions deletions) {
         config = context.config();
         lists = new ListResponses(context);
+        pages = new PagedList<>(context.lane(), context.clock(), context.memory());
         this.machine = machine;
         this.topics = topics;
         this.edits = edits;

@@ -3,9 +3,17 @@ package io.trijet.controller.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryShare;
+import io.trijet.environment.NodeId;
+import io.trijet.environment.Scope;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.shard.state.BrokerState;
 import io.trijet.shard.state.StateChange;
+import io.trijet.world.SimulatedNetwork;
+import io.trijet.world.SimulatedNode;
+import io.trijet.world.World;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -14,9 +22,21 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class PagedListTest {
-    private final PagedList<TopicConfig> pages = new PagedList<>();
+    private static final long SECOND = Duration.ofSeconds(1).toNanos();
+
+    private final World world = new World(1);
+    private final MemoryBudget budget = MemoryBudget.standard();
+    private final Scope lane;
+    private final PagedList<TopicConfig> pages;
     private BrokerState state = with(new BrokerState(), 0, 25);
     private int made;
+
+    PagedListTest() {
+        var machine = new SimulatedNode(world, new SimulatedNetwork(world), new NodeId("n0"));
+        machine.start();
+        lane = Scope.on(machine.lane("first"));
+        pages = new PagedList<>(lane, machine.clock(), budget);
+    }
 
     private static BrokerState with(BrokerState state, int from, int until) {
         var topics = IntStream.range(from, until)
@@ -26,7 +46,14 @@ final class PagedListTest {
     }
 
     private PagedList.Page<TopicConfig> page(Object scope, int first) {
-        return pages.page(scope, state.catalog(), this::list, first, OptionalInt.of(10));
+        return page(scope, first, OptionalInt.of(10));
+    }
+
+    private PagedList.Page<TopicConfig> page(Object scope, int first, OptionalInt size) {
+        var result = new ArrayList<PagedList.Page<TopicConfig>>();
+        lane.post(() -> result.add(pages.page(scope, state.catalog(), this::list, first, size)));
+        world.runUntil(() -> !result.isEmpty(), SECOND);
+        return result.getFirst();
     }
 
     private Collection<TopicConfig> list() {
@@ -49,6 +76,34 @@ final class PagedListTest {
     }
 
     @Test
+    void a_list_is_charged_until_its_last_page_is_read_or_its_shard_closes() {
+        page("all", 0);
+        page("all", 10);
+        assertThat(budget.usedBytes(MemoryShare.REQUESTS)).isEqualTo(25 * 8);
+        page("all", 20);
+        assertThat(budget.usedBytes(MemoryShare.REQUESTS)).isZero();
+
+        page("all", 0);
+        lane.post(lane::close);
+        world.runFor(SECOND);
+        assertThat(budget.usedBytes(MemoryShare.REQUESTS)).isZero();
+    }
+
+    @Test
+    void an_abandoned_list_is_dropped_and_built_again_for_a_late_page() {
+        page("all", 0);
+        world.runFor(9 * SECOND);
+        page("all", 10);
+        world.runFor(9 * SECOND);
+        assertThat(budget.usedBytes(MemoryShare.REQUESTS)).isPositive();
+
+        world.runFor(2 * SECOND);
+        assertThat(budget.usedBytes(MemoryShare.REQUESTS)).isZero();
+        assertThat(page("all", 20).entries()).isEqualTo(part(state, 20, 25));
+        assertThat(made).isEqualTo(2);
+    }
+
+    @Test
     void a_page_after_a_change_or_of_another_broker_name_is_of_a_new_list() {
         page("all", 0);
         state = with(state, 25, 40);
@@ -62,11 +117,7 @@ final class PagedListTest {
     void whatever_is_asked_for_there_are_no_entries_beyond_the_last() {
         assertThat(page("all", 99).entries()).isEmpty();
         assertThat(page("all", -5).entries()).hasSize(10);
-        assertThat(pages.page("all", state.catalog(), this::list, 3, OptionalInt.empty())
-                        .entries())
-                .isEqualTo(part(state, 3, 25));
-        assertThat(pages.page("all", state.catalog(), this::list, 0, OptionalInt.of(-1))
-                        .entries())
-                .isEmpty();
+        assertThat(page("all", 3, OptionalInt.empty()).entries()).isEqualTo(part(state, 3, 25));
+        assertThat(page("all", 0, OptionalInt.of(-1)).entries()).isEmpty();
     }
 }

@@ -17,10 +17,6 @@ import java.util.concurrent.TimeUnit;
 /// to a thousand, so concurrent receives would otherwise fill the heap and block the event loop. Owned by the session
 /// lane.
 final class DecompressionQueue {
-    /// The number of responses that may be queued even if producers have exhausted the shared memory budget,
-    /// because a single one can exceed the account's minimum.
-    private static final int MIN_QUEUED = 4;
-
     /// The number of bytes to process per event loop iteration. This takes a few milliseconds, about as long as the
     /// iteration's requests.
     private static final Tunable PASS_BYTES = new Tunable("DecompressionQueue.PASS_BYTES", 1 << 20, 1);
@@ -47,8 +43,7 @@ final class DecompressionQueue {
     /// Queues the response, or returns the reason for rejecting it if memory is short. For a queued response,
     /// `whenDone` runs once it is complete, is no longer wanted, or has timed out.
     Optional<Status> add(ReceiveResponse response, Runnable whenDone) {
-        if (entries.size() >= MIN_QUEUED && !memory.admits(response.roughBytes()))
-            return Optional.of(Statuses.busy(memory.reject()));
+        if (!memory.admits(response.roughBytes())) return Optional.of(Statuses.busy(memory.reject()));
         memory.reserve(response.roughBytes());
         passes.wake();
         entries.add(new Entry(response, lane.nanos() + MAX_WAIT_NANOS, whenDone));

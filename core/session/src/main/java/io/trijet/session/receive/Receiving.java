@@ -40,9 +40,6 @@ public final class Receiving {
     /// The maximum size of a receive request that is still served when the memory budget is exhausted. It is then
     /// served without long polling.
     private static final int SMALL_BYTES = 4 << 10;
-    /// The amount by which receive requests larger than `SMALL_BYTES` may exceed the memory budget before they are
-    /// rejected.
-    private static final int OVERDRAFT_BYTES = 1 << 20;
 
     /// The longest time for which receives hold up a drain.
     private static final long FINISH_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -61,6 +58,7 @@ public final class Receiving {
     private final FeatureLevel level;
     private final Deliverer deliverer;
     private final MemoryAccount memory;
+    private final MemoryAccount briefMemory;
     private final Map<WatchKey, TopicWatch> watches = new HashMap<>();
     /// The receives that are open or still have a pop at the broker, each with the task that ends its wait.
     private final Map<Call, Runnable> unsettled = new LinkedHashMap<>();
@@ -83,6 +81,7 @@ public final class Receiving {
         this.catalog = catalog;
         deliverer = new Deliverer(lane, renewals, new DecompressionQueue(lane, budget));
         memory = budget.open(MemoryHolder.RECEIVES);
+        briefMemory = budget.open(MemoryHolder.BRIEF_RECEIVES);
     }
 
     public void receive(ReceiveMessageRequest request, Call call) {
@@ -124,14 +123,14 @@ public final class Receiving {
         if (receive.request().getAutoRenew()) renewals.onReceive(receive);
         long bytes = receive.roughBytes();
         boolean mayWait = memory.hasRoom(bytes);
-        boolean mayPop = bytes <= SMALL_BYTES || memory.hasRoom(bytes - OVERDRAFT_BYTES);
+        boolean mayPop = bytes <= SMALL_BYTES || briefMemory.admits(bytes);
         var rejection = mayPop ? renewals.rejection(receive) : Optional.of(Statuses.busy(memory.reject()));
         if (rejection.isPresent()) {
             call.reject(rejection.get());
             return;
         }
         call.releaseRequest();
-        call.chargeTo(memory, bytes);
+        call.chargeTo(mayWait ? memory : briefMemory, bytes);
         unsettled.put(call, call::hurry);
         call.whenSettled(() -> unsettled.remove(call));
         if (!mayWait) popOnce(receive);
