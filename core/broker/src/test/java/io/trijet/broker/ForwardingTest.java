@@ -8,6 +8,8 @@ import io.trijet.cluster.BrokerMetric;
 import io.trijet.cluster.config.BrokerLimits;
 import io.trijet.cluster.config.Limit;
 import io.trijet.cluster.config.NodeConfig;
+import io.trijet.environment.MemoryHolder;
+import io.trijet.environment.MemoryShare;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
@@ -53,6 +55,14 @@ class ForwardingTest {
                 .filter(queue -> queue.queue().equals(new QueueKey("T", 0)))
                 .mapToLong(NodeView.QueueView::maxOffset)
                 .sum();
+    }
+
+    @Test
+    void a_send_is_forwarded_although_parked_requests_have_filled_the_share() {
+        var budget = cluster.node(1).machine.environment().memory();
+        budget.open(MemoryHolder.PARKED_REQUESTS).reserve(budget.limitBytes(MemoryShare.REQUESTS));
+
+        assertThat(follower().sendMessage("T", "second").code()).isZero();
     }
 
     @Test

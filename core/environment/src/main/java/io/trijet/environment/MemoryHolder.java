@@ -41,8 +41,10 @@ public enum MemoryHolder {
 
     /// Pulls and pops that wait in a shard.
     WAITING_POLLS(POLLS),
-    /// Pulls and pops that wait for a leader or for its response.
-    ROUTED_POLLS(POLLS, kibibytes(128)),
+    /// Pulls and pops that wait for a leader.
+    PARKED_POLLS(POLLS, kibibytes(128)),
+    /// Pulls and pops that wait for the response of another node.
+    FORWARDED_POLLS(POLLS, kibibytes(128)),
     /// The receive calls of gRPC consumers.
     RECEIVES(POLLS),
     /// The receive calls that have no room to wait, and pop only once.
@@ -59,8 +61,11 @@ public enum MemoryHolder {
     COMPRESSED_RESPONSES(REQUESTS, mebibytes(4)),
     /// Requests and responses that a quota delays. Quotas matter most under overload.
     THROTTLED(REQUESTS, mebibytes(2).strict()),
-    /// Requests that wait for a leader or for its response.
-    ROUTED_REQUESTS(REQUESTS, kibibytes(128)),
+    /// Requests that wait for a leader or a topic.
+    PARKED_REQUESTS(REQUESTS, kibibytes(128)),
+    /// Requests that wait for the response of another node. They have their own minimum, so that a shard without a
+    /// leader cannot stop the sends to the others.
+    FORWARDED_REQUESTS(REQUESTS, kibibytes(128)),
     /// Heap copies of the messages of other nodes.
     MEMBER_MESSAGES(REQUESTS),
     /// Sends and administrative requests that a shard is handling.

@@ -106,7 +106,7 @@ public record NodeParts(
                         moves,
                         newConnections,
                         new Forwarder(config, environment),
-                        new RequestRoom(
+                        RequestRoom.forParking(
                                 new PendingRequestLimit(
                                         "parked", limits.count(Limit.MAX_PARKED), limits.get(Limit.MAX_PARKED_BYTES)),
                                 environment.memory())),

@@ -83,7 +83,7 @@ public final class Forwarder {
         var limits = config.limits();
         var limit = new PendingRequestLimit(
                 "forwarded", limits.count(Limit.MAX_FORWARDED), limits.get(Limit.MAX_FORWARDED_BYTES));
-        room = new RequestRoom(limit, environment.memory());
+        room = RequestRoom.forForwarding(limit, environment.memory());
         oneWay = new OneWayRequests(limits, meter);
         electsLeaders = config.electsLeaders();
         budgetNanos = limits.get(Limit.REQUEST_BUDGET);

@@ -17,9 +17,17 @@ public final class RequestRoom implements WaitQueue.Capacity {
     private final Part polls;
     private final Part others;
 
-    public RequestRoom(PendingRequestLimit limit, MemoryBudget budget) {
-        polls = new Part(limit.emptyCopy(), new RequestMemory(budget.open(MemoryHolder.ROUTED_POLLS)));
-        others = new Part(limit, new RequestMemory(budget.open(MemoryHolder.ROUTED_REQUESTS)));
+    private RequestRoom(PendingRequestLimit limit, MemoryBudget budget, MemoryHolder ofPolls, MemoryHolder ofOthers) {
+        polls = new Part(limit.emptyCopy(), new RequestMemory(budget.open(ofPolls)));
+        others = new Part(limit, new RequestMemory(budget.open(ofOthers)));
+    }
+
+    public static RequestRoom forParking(PendingRequestLimit limit, MemoryBudget budget) {
+        return new RequestRoom(limit, budget, MemoryHolder.PARKED_POLLS, MemoryHolder.PARKED_REQUESTS);
+    }
+
+    public static RequestRoom forForwarding(PendingRequestLimit limit, MemoryBudget budget) {
+        return new RequestRoom(limit, budget, MemoryHolder.FORWARDED_POLLS, MemoryHolder.FORWARDED_REQUESTS);
     }
 
     /// Returns the count and size limit for requests other than polls. Using it directly skips the memory

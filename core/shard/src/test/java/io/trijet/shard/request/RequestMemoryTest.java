@@ -62,7 +62,7 @@ final class RequestMemoryTest {
     /// Holds up to 1,000 copies beyond a tiny budget, and returns how many were admitted.
     private static int admittedCount(ArrivedRequest request) throws InvalidRequestException {
         var budget = new MemoryBudget(1 << 20);
-        var memory = new RequestMemory(budget.open(MemoryHolder.ROUTED_REQUESTS));
+        var memory = new RequestMemory(budget.open(MemoryHolder.PARKED_REQUESTS));
         int count = 0;
         for (; count < 1_000 && memory.admits(request); count++) memory.hold(request);
         assertThat(memory.admits(heartbeat(1))).isTrue();
@@ -98,7 +98,7 @@ final class RequestMemoryTest {
         var request =
                 ArrivedRequest.submitted(batch, new Submission(Optional.empty(), Optional.empty(), result), result, 0);
         var budget = new MemoryBudget(1 << 20);
-        var memory = new RequestMemory(budget.open(MemoryHolder.ROUTED_REQUESTS));
+        var memory = new RequestMemory(budget.open(MemoryHolder.PARKED_REQUESTS));
 
         memory.hold(request);
         assertThat(budget.usedBytes(MemoryShare.REQUESTS)).isGreaterThan(400L << 10);
