@@ -33,6 +33,7 @@ public enum ReplicationMetric implements Metric {
     GAPS(Unit.COUNT, "Appends received after a missing one."),
     REPEATED(Unit.COUNT, "Duplicate appends received."),
     APPENDS_PUT_OFF(Unit.COUNT, "Appends deferred: disk full; the leader retries."),
+    FULL_LOGS_SHORTENED(Unit.COUNT, "Times a full follower deleted its log below the leader's start."),
     CUTS_PUT_OFF(Unit.COUNT, "Truncations and resets deferred: disk full or responses unsent; the leader retries."),
     SAFE_ENDS_TOLD(Unit.COUNT, "Safe-end updates sent without an append."),
     STALE_TERM(Unit.COUNT, "Peer messages ignored: stale term."),

@@ -403,8 +403,7 @@ public final class CommitLog implements Log {
                         + " writtenEnd=" + writtenEnd() + " end=" + end();
     }
 
-    /// Returns the log's start position after `deleteBelow(position)`. Only whole segments are deleted, and never
-    /// the last one.
+    @Override
     public long startAfterDeleting(long position) {
         long below = Math.min(position, persistedEnd());
         long start = Math.min(segments.startOf(below), segments.startOf(Math.max(persistedEnd() - 1, 0)));

@@ -128,6 +128,10 @@ public interface Log extends AutoCloseable {
     /// the disk is too full to save the new start. The files are deleted in the background.
     void deleteBelow(long position) throws IOException;
 
+    /// Returns the log's start position after `deleteBelow(position)`. Only whole segments are deleted, and never
+    /// the last one.
+    long startAfterDeleting(long position);
+
     /// Deletes the log below `first`, the point at which another replica's log starts. Unlike `deleteBelow`, this
     /// works even if the local record there is corrupt. Returns false and changes nothing if the point is outside
     /// the fsynced part of this log or does not match an intact local record, or if the disk is too full.

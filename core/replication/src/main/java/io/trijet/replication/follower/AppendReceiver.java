@@ -50,6 +50,7 @@ public final class AppendReceiver {
     private final MemberParts parts;
     private final ReplicaContext context;
     private final SnapshotReceiver snapshot;
+    private final FullLogRelief relief;
     private final Scope scope;
     private final Job aligning;
     private final CatchUpRounds catchUp = new CatchUpRounds();
@@ -79,6 +80,7 @@ public final class AppendReceiver {
         this.context = context;
         this.snapshot = new SnapshotReceiver(
                 parts.config().limits().checkpointBytes(), parts.store().newSpool(parts.tuning()));
+        relief = new FullLogRelief(from, parts, context);
         scope = Scope.on(parent);
         scope.whenClosed(this::release);
         aligning = parts.local().job(scope, "aligning the log", () -> repeat(Objects.requireNonNull(waiting)));
@@ -281,6 +283,7 @@ public final class AppendReceiver {
             // meanwhile.
             isFull = true;
             parts.meter().add(ReplicationMetric.APPENDS_PUT_OFF, 1);
+            if (!log.isResetting()) relief.appendPutOff(leaderEnd);
         } else if (here > 0 || isSame(append.previous(), log.lastPoint())) {
             copy(append, here);
         }
@@ -306,6 +309,7 @@ public final class AppendReceiver {
             return;
         }
         isFull = false;
+        relief.fitted();
         parts.local().onAppended();
     }
 
@@ -392,11 +396,14 @@ public final class AppendReceiver {
         long spoolBytes = Spool.diskBytes(piece.total(), parts.tuning());
         long usedBytes = Spool.diskBytes(snapshotBytes(), parts.tuning());
         long neededBytes = piece.total() + 2 * spoolBytes - usedBytes;
+        boolean replacesLog = piece.at().position() > parts.local().log().end();
         // A small snapshot that replaces the whole log frees space, so it may use the reserve that the log has left.
-        boolean fitsReserve = spoolBytes == 0
-                && piece.at().position() > parts.local().log().end()
-                && parts.local().log().hasRoom(DiskPurpose.SNAPSHOT, neededBytes);
-        if (!fitsReserve && mustWaitForRoom(neededBytes)) return;
+        boolean fitsReserve =
+                spoolBytes == 0 && replacesLog && parts.local().log().hasRoom(DiskPurpose.SNAPSHOT, neededBytes);
+        if (!fitsReserve && mustWaitForRoom(neededBytes)) {
+            if (replacesLog) relief.snapshotPutOff(neededBytes);
+            return;
+        }
         if (piece.link() != link || awaitsSnapshot) {
             link = piece.link();
             isAligned = false;
