@@ -10,9 +10,10 @@ import java.util.List;
 /// Early deletion loses acknowledged messages on every replica. It is therefore allowed only if the shard cannot
 /// continue with the replicas that have space, and can continue once the deletion has relieved the others.
 final class DiskPressureRule {
-    /// The share of the disk, in thousandths, to which the logs are always entitled. If other files leave less room
-    /// than this, the logs are not to blame for a full disk, and no segments are deleted early.
-    private static final int MIN_LOG_PERMILLE = 100;
+    /// The share of the disk that other data may take, at the default threshold for early deletion. Beyond it, the
+    /// logs are not to blame for a full disk, and no segments are deleted early. It scales with the threshold,
+    /// because a fixed distance from a low one would leave no room for the indexes.
+    private static final int MAX_OTHER_PERMILLE = 750;
 
     /// A replica's disk pressure, and whether deleting the shard's log would relieve it.
     enum Pressure {
@@ -38,7 +39,8 @@ final class DiskPressureRule {
     }
 
     static boolean isFilledByOtherData(Retention.Limits limits, DiskState disk) {
-        return disk.fixedPermille() > 10 * limits.earlyPercent() - MIN_LOG_PERMILLE;
+        return disk.fixedPermille()
+                > MAX_OTHER_PERMILLE * limits.earlyPercent() / Retention.Limits.DEFAULT.earlyPercent();
     }
 
     /// Returns whether early deletion is both necessary and sufficient to give a majority of the replicas free
