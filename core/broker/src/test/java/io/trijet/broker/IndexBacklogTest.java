@@ -17,6 +17,7 @@ import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.TransferOutcome;
 import io.trijet.replication.mode.ReplicationFactory;
 import io.trijet.shard.log.Indexer;
+import io.trijet.shard.view.Rejection;
 import io.trijet.storage.Retention;
 import io.trijet.storage.index.IndexConfig;
 import java.time.Duration;
@@ -163,6 +164,7 @@ final class IndexBacklogTest {
 
         assertThat(response.code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
         assertThat(response.remark()).contains("waiting to be indexed");
+        alone.until(() -> node.broker().view().shards().getFirst().rejections().contains(Rejection.INDEX_OVERRUN));
         alone.until(() -> backlogBytes(node) == 0);
         assertThat(client.sendMessage("T", "again").code()).isEqualTo(ResponseCode.SUCCESS);
     }

@@ -125,8 +125,12 @@ final class LogTail implements AutoCloseable {
     boolean hasRoom(DiskPurpose purpose, long bytes) throws IOException {
         var disk = context.disk();
         if (!purpose.usesPreallocation()) return disk.hasRoom(purpose, bytes);
-        long wanted = end() + bytes + purpose.leftBytes(disk) - DiskPurpose.LOG.leftBytes(disk);
-        if (wanted <= Math.max(preallocator.frontier(), measuredEnd)) return true;
+        long marginBytes = purpose.leftBytes(disk) - DiskPurpose.LOG.leftBytes(disk);
+        long wanted = end() + bytes + Math.max(0, marginBytes);
+        if (wanted <= preallocator.frontier()) return true;
+        // A record that may use the reserve has no margin for an outdated measurement.
+        if (marginBytes < 0) return disk.hasRoom(purpose, bytes) || preallocator.claim(wanted);
+        if (wanted <= measuredEnd) return true;
         measuredEnd = end() + disk.roomBytes(DiskPurpose.LOG);
         return wanted <= measuredEnd;
     }

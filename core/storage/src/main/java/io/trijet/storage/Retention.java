@@ -23,11 +23,10 @@ public final class Retention {
                 throw new IllegalArgumentException("retention must be positive, was " + keep);
             if (maxBytes <= 0) throw new IllegalArgumentException("retention-size must be positive, was " + maxBytes);
             if (earlyPercent < 1 || earlyPercent > 100)
-                throw new IllegalArgumentException(
-                        "the disk usage for early deletion must be 1 to 100 %, was " + earlyPercent);
+                throw new IllegalArgumentException("disk-delete-percent must be 1 to 100, was " + earlyPercent);
             if (rejectPercent < earlyPercent || rejectPercent > 100)
-                throw new IllegalArgumentException("the disk usage at which sends are rejected must be " + earlyPercent
-                        + " to 100 %, was " + rejectPercent);
+                throw new IllegalArgumentException("disk-reject-percent must be from disk-delete-percent ("
+                        + earlyPercent + ") to 100, was " + rejectPercent);
         }
     }
 

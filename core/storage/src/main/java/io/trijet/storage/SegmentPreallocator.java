@@ -110,6 +110,26 @@ final class SegmentPreallocator {
         }
     }
 
+    /// Returns true if the log can grow to `end` on a disk that is completely full. An earlier process may have
+    /// preallocated the space, which only a write of zeros reveals, and its failure does no harm.
+    boolean claim(long end) throws IOException {
+        // Where other files still fit, the zeros could take their space.
+        if (aheadBytes == 0 || context.disk().hasRoom(DiskPurpose.METADATA, 0)) return false;
+        while (frontier < end) {
+            if (segments.at(frontier).isEmpty() && !createSegment()) return false;
+            var segment = segments.at(frontier).orElseThrow();
+            long bytes = Math.min(Math.min(end, segment.end()) - frontier, ZEROS.byteSize());
+            try {
+                segment.write(frontier, ZEROS.asSlice(0, bytes));
+            } catch (IOException e) {
+                failedToFill(e);
+                return false;
+            }
+            frontier += bytes;
+        }
+        return true;
+    }
+
     private void fsyncOnceHalfFilled(Segment segment) throws IOException {
         boolean early = frontier - segment.start() < aheadBytes / 2;
         if (early || fsyncedSegment == segment.start()) return;

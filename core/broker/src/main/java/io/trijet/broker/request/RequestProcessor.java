@@ -224,11 +224,20 @@ public final class RequestProcessor {
 
     private void serveWithoutLeader(ArrivedRequest request) {
         boolean isElected = context.config().electsLeaders();
-        if (isElected && request.command().by() == By.PRESENT_LEADER)
+        if (leadership.isOutOfSpace()) serveWithoutSpace(request);
+        else if (isElected && request.command().by() == By.PRESENT_LEADER)
             request.reject(ResponseCode.SYSTEM_BUSY, "there is currently no leader: retry shortly");
         else if (isElected && (!isLeaving || awaitsSuccessor(request))) parked.park(request);
         else if (isServing.getAsBoolean()) serveHere(request);
         else turnAway(request);
+    }
+
+    /// Rejects a request for a leader that can write nothing. A read index is still served, because no log is deleted
+    /// before its node has confirmed its settings with one.
+    private void serveWithoutSpace(ArrivedRequest request) {
+        boolean isReadIndex = request.content() instanceof AdminRequest.ReadIndex;
+        if (isReadIndex && isServing.getAsBoolean() && leadership.isTermSafe()) dispatch(request);
+        else request.answer(leadership.notLeader());
     }
 
     /// Returns true if the request should wait for the next leader although this node is shutting down. That

@@ -112,7 +112,7 @@ final class TimerWriter {
     boolean append(MessageDraft message, AppendListener waiter) {
         int size = size(message);
         boolean fits = log.space().mayDeliverOnFullDisk()
-                ? log.pending().hasRoom(size) && hasRoom(size)
+                ? log.pending().hasRoom(size) && hasRoom(DiskPurpose.DELAYED_MESSAGE, size)
                 : writer.rejection(size) == null;
         if (!fits) return false;
         write(message, size, waiter);
@@ -123,14 +123,14 @@ final class TimerWriter {
     /// it lets old segments be deleted. Returns false if there is no room at all.
     boolean appendAgain(MessageDraft message) {
         int size = size(message);
-        if (!log.pending().hasRoom(size) || !hasRoom(size)) return false;
+        if (!log.pending().hasRoom(size) || !hasRoom(DiskPurpose.DELAYED_COPY, size)) return false;
         write(message, size, AppendListener.NOBODY);
         return true;
     }
 
-    private boolean hasRoom(int size) {
+    private boolean hasRoom(DiskPurpose purpose, int size) {
         try {
-            return log.log().hasRoom(DiskPurpose.DELAYED_MESSAGE, size);
+            return log.log().hasRoom(purpose, size);
         } catch (IOException e) {
             throw new UncheckedIOException("space for a delayed message", e);
         }

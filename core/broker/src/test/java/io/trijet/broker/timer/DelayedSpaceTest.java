@@ -109,6 +109,22 @@ final class DelayedSpaceTest {
     }
 
     @Test
+    void they_are_copied_out_of_an_expired_segment_wherever_a_message_would_fit() {
+        var world = world(Duration.ofMinutes(1), Long.MAX_VALUE);
+        world.send("later", 0, "pending", SmallLog.delay(DAY.toMillis()));
+        SmallLog.fill(world, 4);
+        var disk = world.leader().machine().disk();
+        disk.capacity(200 << 20);
+        disk.limitFreeSpace(1_500_000);
+        // The log measures the disk again only after a write.
+        world.createTopic("other", 1);
+
+        world.world.runFor(150 * SECOND);
+        assertThat(world.leader().count(BrokerMetric.DELAYED_COPIED)).isPositive();
+        assertThat(world.leader().count(BrokerMetric.LOG_BYTES_DELETED)).isPositive();
+    }
+
+    @Test
     void a_disk_that_they_have_filled_still_takes_their_delivery() {
         var world = world(DAY, Long.MAX_VALUE);
         delay(world, 40, DAY);

@@ -24,6 +24,7 @@ public final class Appender {
     private final Log log;
     private final Replication replication;
     private final PendingAppends waiting;
+    private final AppendSpace space;
     private final ReplicationMode mode;
     private final Clock clock;
     private final Lane lane;
@@ -36,9 +37,10 @@ public final class Appender {
     /// The scope of the term in which this node leads; closed while it does not.
     private Scope leading;
 
-    /// A child of `leading` that is closed while a transfer blocks appends.
+    /// A child of `leading` that is closed while a transfer or a full disk blocks appends.
     private Scope appending;
 
+    private boolean fenced;
     private boolean storedOnlyReported = true;
     private long lastTimestamp;
     private Lane.@Nullable Timer alarm;
@@ -47,6 +49,7 @@ public final class Appender {
         this.log = log;
         this.replication = replication;
         this.waiting = waiting;
+        this.space = new AppendSpace(context, log, this::isLeading, this::updateAppending);
         this.mode = context.config().mode();
         this.clock = context.clock();
         this.lane = context.lane();
@@ -61,6 +64,16 @@ public final class Appender {
         return isLeading() && appending.isOpen();
     }
 
+    /// Returns whether the records that let the log be deleted may be appended now. They may use the last of the
+    /// disk.
+    public boolean mayFreeSpace() {
+        return isLeading() && !fenced;
+    }
+
+    public AppendSpace space() {
+        return space;
+    }
+
     /// Returns true while this node is the leader, even if new appends are blocked for a leadership transfer.
     public boolean isLeading() {
         return leading.isOpen();
@@ -72,7 +85,7 @@ public final class Appender {
         return leading;
     }
 
-    /// Returns a scope that closes as soon as `isOpen` turns false, which a transfer causes before the term ends.
+    /// Returns a scope that closes as soon as `isOpen` turns false, which may be before the term ends.
     public Scope appendScope() {
         return appending;
     }
@@ -107,7 +120,12 @@ public final class Appender {
 
     /// Blocks or unblocks appends. Used during a leadership transfer.
     public void fence(boolean isFenced) {
-        if (isFenced) appending.close();
+        fenced = isFenced;
+        updateAppending();
+    }
+
+    private void updateAppending() {
+        if (fenced || space.isExhausted()) appending.close();
         else if (!appending.isOpen()) appending = Scope.on(leading);
     }
 
@@ -141,7 +159,8 @@ public final class Appender {
     /// `finishAppend`.
     public long beginAppend(RecordKind kind, int payloadBytes, Log.Payload payload, AppendListener waiter) {
         assert lane.isCurrent();
-        assert isOpen() : "append while not the leader";
+        assert kind == RecordKind.LOG_START || kind == RecordKind.TOPIC_START ? mayFreeSpace() : isOpen()
+                : "append while not the leader";
         unfinishedCount++;
         long end;
         try {
@@ -151,6 +170,7 @@ public final class Appender {
         }
         waiting.add(end, clock.nanos() + timeoutNanos, payloadBytes, waiter);
         replication.onAppended();
+        space.checkLater();
         if (replication.acknowledgement() == Acknowledgement.STORED_ONLY) reportStoredOnlyLater();
         setAlarm();
         return end;
@@ -193,7 +213,9 @@ public final class Appender {
         leadsFrom = log.end();
         topicDeletionEnd = 0;
         leading = Scope.on(lane);
+        fenced = false;
         appending = Scope.on(leading);
+        space.termBegins();
     }
 
     /// Stops accepting appends when leadership ends, and completes all pending appends with `UNKNOWN`.

@@ -50,6 +50,11 @@ public final class ShardLeadership {
         return appender.isOpen();
     }
 
+    /// Returns whether this node is the leader, but accepts no writes until its disk has space.
+    public boolean isOutOfSpace() {
+        return appender.isLeading() && appender.space().isExhausted();
+    }
+
     /// Returns the scope for work that only the current leader may do; see `Appender.termScope`.
     public Scope termScope() {
         return appender.termScope();
@@ -133,6 +138,9 @@ public final class ShardLeadership {
 
     /// Returns the error message for a write to a non-leader, naming the leader if it is known.
     public String rejection() {
+        if (isOutOfSpace())
+            return "the disk of node " + config.self() + " is 100 % full, so nothing can be stored;"
+                    + " free up space outside its data directory";
         var leader = leader();
         if (leader.isEmpty()) {
             var remedy = config.electsLeaders()

@@ -111,7 +111,7 @@ public final class DiskMonitor {
         return diskIsFull();
     }
 
-    private boolean hasRoom(DiskPurpose purpose, long bytes) {
+    boolean hasRoom(DiskPurpose purpose, long bytes) {
         try {
             return sources.log().hasRoom(purpose, bytes);
         } catch (IOException e) {
@@ -162,6 +162,7 @@ public final class DiskMonitor {
         var before = fullness;
         fullness = Retention.fullness(config.settings().retention(), totalBytes, freeBytes);
         hasRoom = !isFull() && hasRoom(DiskPurpose.MESSAGE, 0);
+        sources.appender().space().measured(!hasRoom);
         followersRejection =
                 sources.appender().isOpen() ? cluster.disks().followersRejection(sources.voters()) : Optional.empty();
         if (before == fullness) return;

@@ -2,10 +2,12 @@
 package io.trijet.shard.log;
 
 import io.trijet.cluster.retention.ClusterRetention;
+import io.trijet.environment.DiskPurpose;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.storage.Retention;
 import io.trijet.storage.record.RecordKind;
+import io.trijet.storage.record.RecordLayout;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteOrder;
 import java.util.function.LongPredicate;
@@ -19,6 +21,9 @@ import org.slf4j.LoggerFactory;
 public final class LogRetention {
     private static final Logger logger = LoggerFactory.getLogger(LogRetention.class);
     private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
+
+    /// The size of a `LOG_START` record, and of the padding that may precede it.
+    private static final long RECORD_BYTES = 3 * RecordLayout.sizeOf(Long.BYTES);
 
     private final ShardContext context;
     private final ClusterRetention cluster;
@@ -75,7 +80,7 @@ public final class LogRetention {
     /// Logs a new start if this node leads, and more of the log can be deleted.
     void check() {
         areIndexesAwaited = false;
-        if (sources.appender().isOpen()) logStart();
+        if (sources.appender().mayFreeSpace()) logStart();
     }
 
     private void logStart() {
@@ -90,6 +95,7 @@ public final class LogRetention {
         // Never log a start below that of an earlier leader. Replicas delete up to the higher start anyway, and
         // the retry messages between the two would not be saved.
         if (position < deleter.wantedStart()) return;
+        if (!disk.hasRoom(DiskPurpose.DELETION, RECORD_BYTES)) return;
         if (!mayBeginAt.test(position)) {
             awaitedStart = position;
             checkSoon.run();

@@ -154,7 +154,7 @@ public final class TopicRetention {
             neededPositions.forget();
         }
         // Previous leaders may have logged a start that is not indexed yet.
-        boolean isReady = sources.appender.isOpen()
+        boolean isReady = sources.appender.mayFreeSpace()
                 && sources.queues.position() >= leadsFrom
                 && sources.isCatalogKnown.getAsBoolean();
         starts.forgetIndexed();

@@ -18,10 +18,6 @@ import java.util.TreeMap;
 /// The start positions of topics as the leader knows them: those that are indexed, and those that it has appended
 /// since (`TOPIC_START`). Owned by the shard's lane.
 final class TopicStartLog {
-    /// The size up to which `TOPIC_START` records are appended without checking for free disk space. Records this
-    /// small fit into the log's preallocated space even on a full disk.
-    private static final long UNCHECKED_BYTES = 1 << 14;
-
     private static final Tunable MAX_PER_RECORD = new Tunable("TopicStartLog.MAX_PER_RECORD", 500, 1);
 
     private final ShardContext context;
@@ -104,7 +100,7 @@ final class TopicStartLog {
     private boolean hasRoom(SortedMap<String, Long> starts) {
         long bytes = 2L * LoggedStarts.encodedBytes(starts);
         try {
-            return bytes <= UNCHECKED_BYTES || sources.log().hasRoom(DiskPurpose.DELETION, bytes);
+            return sources.log().hasRoom(DiskPurpose.DELETION, bytes);
         } catch (IOException e) {
             throw new UncheckedIOException("disk space for topic starts", e);
         }
