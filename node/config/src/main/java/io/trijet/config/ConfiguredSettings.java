@@ -53,12 +53,11 @@ final class ConfiguredSettings {
     /// Returns a copy of the given settings in which those that can change at runtime are replaced by the
     /// configuration's values.
     static NodeConfig.Settings withChanged(NodeConfig.Settings others, Configuration values) {
-        var keep = others.retention();
         return others.with(new Retention.Limits(
                         values.get(Keys.RETENTION),
                         values.get(Keys.RETENTION_SIZE),
-                        keep.earlyPercent(),
-                        keep.rejectPercent()))
+                        values.get(DiskKeys.DELETE_PERCENT),
+                        values.get(DiskKeys.REJECT_PERCENT)))
                 .with(
                         LimitKeys.broker(values),
                         new AutoCreation(

@@ -304,6 +304,7 @@ public final class Keys {
     static List<Key<?>> all() {
         return Stream.of(
                         ALL,
+                        DiskKeys.all(),
                         BalancerKeys.all(),
                         SiteKeys.all(),
                         ArchiveKeys.all(),

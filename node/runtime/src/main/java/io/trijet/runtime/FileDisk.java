@@ -52,9 +52,12 @@ public final class FileDisk implements Disk, AutoCloseable {
     /// The options with which existing files are opened.
     private final Set<StandardOpenOption> access;
 
-    private FileDisk(Path directory, Set<StandardOpenOption> access) throws IOException {
+    private final long reserveBytes;
+
+    private FileDisk(Path directory, Set<StandardOpenOption> access, long reserveBytes) throws IOException {
         this.directory = directory;
         this.access = access;
+        this.reserveBytes = reserveBytes;
         this.store = Files.getFileStore(directory);
         this.coldReads = new ColdReads(store.type());
         this.newFiles = NewFiles.in(directory);
@@ -63,18 +66,26 @@ public final class FileDisk implements Disk, AutoCloseable {
 
     /// Opens the directory, or creates it.
     public static FileDisk at(Path directory) throws IOException {
+        return at(directory, DiskPurpose.DEFAULT_RESERVE_BYTES);
+    }
+
+    /// Opens or creates a directory in which logs leave `reserveBytes` free.
+    public static FileDisk at(Path directory, long reserveBytes) throws IOException {
         var absolute = directory.toAbsolutePath().normalize();
         if (!Files.isDirectory(absolute)) {
             NewFiles.createDirectories(absolute);
             var parent = absolute.getParent();
             if (parent != null) fsyncDirectory(parent);
         }
-        return new FileDisk(absolute, Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE));
+        return new FileDisk(absolute, Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE), reserveBytes);
     }
 
     /// Opens an existing directory read-only, because its medium or its permissions may forbid writing.
     public static FileDisk readOnly(Path directory) throws IOException {
-        return new FileDisk(directory.toAbsolutePath().normalize(), Set.of(StandardOpenOption.READ));
+        return new FileDisk(
+                directory.toAbsolutePath().normalize(),
+                Set.of(StandardOpenOption.READ),
+                DiskPurpose.DEFAULT_RESERVE_BYTES);
     }
 
     /// Returns the directory's path, for use in messages.
@@ -219,7 +230,7 @@ public final class FileDisk implements Disk, AutoCloseable {
     public Disk directory(String name) throws IOException {
         boolean isReadOnly = !access.contains(StandardOpenOption.WRITE);
         if (isReadOnly) return readOnly(file(name));
-        var below = at(file(name));
+        var below = at(file(name), reserveBytes);
         // Earlier versions left the subdirectory accessible to all users.
         NewFiles.restrictAccess(below.directory);
         return below;
@@ -237,7 +248,7 @@ public final class FileDisk implements Disk, AutoCloseable {
 
     @Override
     public long reserveBytes() {
-        return DiskPurpose.DEFAULT_RESERVE_BYTES;
+        return reserveBytes;
     }
 
     @Override

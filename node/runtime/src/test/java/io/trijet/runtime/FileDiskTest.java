@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.trijet.environment.Disk.Fsynced;
+import io.trijet.environment.DiskPurpose;
 import java.io.EOFException;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -48,6 +49,15 @@ class FileDiskTest {
 
     private static String text(MemorySegment bytes) {
         return new String(bytes.toArray(ValueLayout.JAVA_BYTE), StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void a_subdirectory_leaves_the_reserve_of_its_parent() throws Exception {
+        try (var reserved = FileDisk.at(directory.resolve("reserved"), disk.totalBytes())) {
+            var below = reserved.directory("below");
+            assertThat(below.hasRoom(DiskPurpose.LOG, 1)).isFalse();
+            assertThat(below.hasRoom(DiskPurpose.INDEX, 1)).isTrue();
+        }
     }
 
     @Test

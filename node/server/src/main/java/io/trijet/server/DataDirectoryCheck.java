@@ -3,6 +3,7 @@ package io.trijet.server;
 
 import io.trijet.config.ConfigException;
 import io.trijet.config.Configuration;
+import io.trijet.config.DiskKeys;
 import io.trijet.config.Keys;
 import io.trijet.runtime.FileDisk;
 import io.trijet.storage.DataDirectory;
@@ -19,7 +20,7 @@ record DataDirectoryCheck(FileDisk disk, Identity identity) {
             throw new ConfigException("data directory " + path + " (" + values.source(Keys.DATA)
                     + ") does not exist: is its disk mounted? Run 'trijet format' only for a new node");
         }
-        var disk = FileDisk.at(path);
+        var disk = FileDisk.at(path, values.get(DiskKeys.RESERVE));
         var identity = DataDirectory.identity(disk);
         if (identity.isEmpty()) {
             throw new ConfigException("data directory " + path + " (" + values.source(Keys.DATA)
