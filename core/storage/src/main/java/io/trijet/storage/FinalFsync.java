@@ -4,12 +4,12 @@ package io.trijet.storage;
 import io.trijet.environment.Disk.DiskFile;
 import io.trijet.environment.Disk.Fsynced;
 import io.trijet.environment.Scope;
-/// The last fsync of a file that was written, which also takes over closing it.
 import java.io.IOException;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+/// The last fsync of a file that was written, which also takes over closing it.
 public final class FinalFsync {
     private static final Logger LOG = LoggerFactory.getLogger(FinalFsync.class);
 

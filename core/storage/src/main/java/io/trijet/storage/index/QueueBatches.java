@@ -7,11 +7,11 @@ import io.trijet.environment.Job;
 import io.trijet.environment.Job.Next;
 import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
-/// Many queues for each of which a `Job` reads something, a batch in each step. Owned by the shard's lane.
 import io.trijet.storage.StorageContext;
 import java.io.IOException;
 import java.util.List;
 
+/// Many queues for each of which a `Job` reads something, a batch in each step. Owned by the shard's lane.
 final class QueueBatches<T> {
     static final Tunable BATCH_ITEMS = new Tunable("QueueBatches.BATCH_ITEMS", 64, 1);
 

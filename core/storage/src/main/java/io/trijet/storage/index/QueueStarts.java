@@ -5,11 +5,11 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
-/// Applies the records that move where queues begin: the deletion of a topic, and a new start of a topic or of the
-/// log. Owned by `ConsumeQueues`.
 import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 
+/// Applies the records that move where queues begin: the deletion of a topic, and a new start of a topic or of the
+/// log. Owned by `ConsumeQueues`.
 public final class QueueStarts {
     private final ConsumeQueues index;
     private final KnownQueues queues;

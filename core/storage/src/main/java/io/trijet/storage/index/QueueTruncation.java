@@ -3,8 +3,8 @@ package io.trijet.storage.index;
 
 import java.io.IOException;
 import java.util.List;
-/// Truncates the files of the consume queues. Owned by `ConsumeQueues`.
 
+/// Truncates the files of the consume queues. Owned by `ConsumeQueues`.
 record QueueTruncation(RepairableIndex index, KnownQueues queues, QueueRuns runs, RowBlocks blocks) {
     /// Removes the entries at or above `cut` from the newest file, which is deleted or replaced by a shorter one.
     void dropLast(long cut) throws IOException {

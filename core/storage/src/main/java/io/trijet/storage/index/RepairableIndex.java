@@ -3,13 +3,13 @@ package io.trijet.storage.index;
 
 import io.trijet.environment.CachedReads;
 import io.trijet.storage.StorageMetric;
-/// An index whose readers need every entry, so that damage must be repaired and cannot be skipped.
 import java.io.IOException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+/// An index whose readers need every entry, so that damage must be repaired and cannot be skipped.
 abstract class RepairableIndex extends RunIndex {
     private static final Logger LOG = LoggerFactory.getLogger(RepairableIndex.class);
 

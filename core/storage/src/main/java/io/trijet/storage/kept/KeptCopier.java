@@ -9,8 +9,6 @@ import io.trijet.environment.ReadPriority;
 import io.trijet.storage.FinalFsync;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.StorageMetric;
-/// Carries out one `KeptCopy` at a time: plans it, writes its files, and adds each to the kept files once it is
-/// durable. Owned by the shard's lane.
 import io.trijet.storage.record.CorruptRecordException;
 import java.io.IOException;
 import java.time.Duration;
@@ -19,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+/// Carries out one `KeptCopy` at a time: plans it, writes its files, and adds each to the kept files once it is
+/// durable. Owned by the shard's lane.
 final class KeptCopier {
     private static final Logger LOG = LoggerFactory.getLogger(KeptCopier.class);
 

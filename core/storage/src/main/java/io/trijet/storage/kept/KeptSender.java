@@ -3,7 +3,6 @@ package io.trijet.storage.kept;
 
 import io.trijet.storage.CommitLog;
 import io.trijet.storage.SectorSalvage;
-/// Chooses and reads the chunk of a kept file that another replica needs next. Owned by `KeptExchange`.
 import io.trijet.storage.record.ArchivedRecordException;
 import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordLayout;
@@ -11,6 +10,7 @@ import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.Optional;
 
+/// Chooses and reads the chunk of a kept file that another replica needs next. Owned by `KeptExchange`.
 final class KeptSender {
     private final CommitLog log;
     private final KeptMessages kept;
