@@ -12,11 +12,13 @@ import io.trijet.replication.ReplicationView;
 import io.trijet.replication.TransferOutcome;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Replication that can begin to hand its lead over, and goes on leading half a second later: nobody took it.
@@ -26,6 +28,9 @@ final class TransferringReplication implements Replication {
     private final Replication inner;
     private final Lane lane;
     private final LongSupplier clock;
+    /// The forks that it reports in addition to the real ones.
+    final List<Fork> addedForks = new ArrayList<>();
+
     private @Nullable Listener listener;
 
     TransferringReplication(Replication inner, Lane lane, LongSupplier clock) {
@@ -42,7 +47,7 @@ final class TransferringReplication implements Replication {
 
     @Override
     public List<Fork> forks() {
-        return inner.forks();
+        return Stream.concat(inner.forks().stream(), addedForks.stream()).toList();
     }
 
     @Override

@@ -36,7 +36,7 @@ final class ShardReplica implements Replication.Listener {
     private static final Logger logger = LoggerFactory.getLogger(ShardReplica.class);
 
     private static final long DRAIN_BEAT_NANOS = Duration.ofMillis(10).toNanos();
-    private static final long CLOCK_CHECK_NANOS = Duration.ofMillis(50).toNanos();
+    private static final long LEAD_CHECK_NANOS = Duration.ofMillis(50).toNanos();
     /// How many times a new leader tries to compare its wall clock with the other nodes' (two seconds in total).
     /// After that it starts leading anyway, so that a cluster with a slow network still works.
     private static final int MAX_CLOCK_CHECKS = 40;
@@ -55,7 +55,8 @@ final class ShardReplica implements Replication.Listener {
     private final RequestProcessor requests;
     private final ViewPublisher views;
     private Leadership leadership = new Leadership.Following(0, Optional.empty());
-    private Lane.@Nullable Timer clockCheck;
+    // The next check of whether this replica may begin to lead.
+    private Lane.@Nullable Timer leadCheck;
     private boolean started;
     private boolean draining;
     // Whether a leadership transfer is in progress.
@@ -311,6 +312,7 @@ final class ShardReplica implements Replication.Listener {
     /// Rebuilds a damaged index from the log. As after a restart, the replica serves nothing meanwhile, and offers
     /// its leadership to others.
     private void reindex(CachedReads.Step<IOException> drop) {
+        machine.flushOffsets();
         stopLeading();
         requests.room().cutOffAll("the node rebuilds a damaged index");
         derived.reindex(drop);
@@ -334,13 +336,17 @@ final class ShardReplica implements Replication.Listener {
             return;
         }
         clock.compare();
-        clockCheck = context.after(CLOCK_CHECK_NANOS, () -> leadOnceClockIsCompared(term, checksLeft - 1));
+        leadCheck = context.after(LEAD_CHECK_NANOS, () -> leadOnceClockIsCompared(term, checksLeft - 1));
     }
 
+    /// Starts leading once no transfer is in progress. The features append records when they learn of the
+    /// leadership, and would not do so again if the transfer failed.
     private void lead(long term) {
+        if (isFenced) {
+            leadCheck = context.after(LEAD_CHECK_NANOS, () -> lead(term));
+            return;
+        }
         appender.open(term);
-        // A transfer may have begun while the leader rebuilt an index.
-        appender.fence(isFenced);
         publisher.reportLeadership();
         logger.info(
                 "leads=true term={} end={} safe={} broker={} node={}",
@@ -355,7 +361,7 @@ final class ShardReplica implements Replication.Listener {
     }
 
     private void stopLeading() {
-        if (clockCheck != null) clockCheck.cancel();
+        if (leadCheck != null) leadCheck.cancel();
         parts.indexer().forgetTail();
         services.storage().queues().forgetAdmitted();
         if (appender.isLeading()) appender.close();
