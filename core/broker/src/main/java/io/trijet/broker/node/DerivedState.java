@@ -97,6 +97,8 @@ final class DerivedState {
         var storage = parts.services().storage();
         storage.housekeeping().deleter().reindexing(indexed);
         blockOrStop(() -> {
+            // A leader that resumes scans its tail, and would spin until the buffered records are written.
+            log.write();
             drop.run();
             restartIfLost(log, storage.queues(), parts.indexes(), parts.checkpoints());
         });
