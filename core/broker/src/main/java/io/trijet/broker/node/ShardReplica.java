@@ -123,6 +123,8 @@ final class ShardReplica implements Replication.Listener {
     }
 
     void start() {
+        // A repair begins in a later task, so the replay below may already ask for one.
+        derived.repairIndexesWith(this::reindex);
         // An index may have reached the disk before the records that it refers to, and outlived them in a
         // crash.
         derived.truncate(services.storage().log().end());
@@ -135,7 +137,6 @@ final class ShardReplica implements Replication.Listener {
         if (!awaitsState) parts.orStop(derived::checkStart);
         parts.indexer().mustCatchUp();
         started = true;
-        derived.repairIndexesWith(this::reindex);
         if (!awaitsState) backlog.replayBegan();
         parts.indexer().whenWalked(this::indexed);
         publishCatalog();

@@ -365,6 +365,28 @@ final class DelayedMessagesTest {
     }
 
     @Test
+    void a_starting_node_rebuilds_a_timer_index_whose_damage_its_replay_meets() {
+        var world = ConsumerWorld.configured(
+                ReplicationMode.SINGLE, 1, settings -> settings.with(new IndexConfig(4, 1 << 30)));
+        world.createTopic("T", 1);
+        world.send("T", 0, "delayed", delay(60_000));
+        var timers = world.leader().machine().disk().directory("group-0").directory("timers");
+        // A start verifies the four newest files itself.
+        while (timers.names().size() < 6) world.send("T", 0, "later", delay(900_000));
+        world.settle();
+        var node = world.leader();
+        node.kill();
+        // The first entry follows a header of 44 bytes and a table of 40.
+        timers.rot(timers.names().getFirst(), 84, 1);
+        node.start();
+        world.world.runFor(70 * SECOND);
+
+        assertThat(node.machine().meter().count(StorageMetric.INDEX_DAMAGE_FOUND))
+                .isPositive();
+        assertThat(texts(world)).containsOnlyOnce("delayed");
+    }
+
+    @Test
     void a_lost_index_is_made_again_from_the_log() {
         var world = single();
         world.send("T", 0, "before");
