@@ -197,7 +197,7 @@ final class DifferingRetentionTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void a_forecast_waits_for_a_cold_index_and_has_no_result_for_an_unreadable_one(boolean isUnreadable)
+    void a_forecast_waits_for_a_cold_index_and_for_the_repair_of_an_unreadable_one(boolean isUnreadable)
             throws IOException {
         var world = ConsumerWorld.configured(
                 ReplicationMode.SINGLE,
@@ -221,7 +221,7 @@ final class DifferingRetentionTest {
                 .orElseThrow()
                 .count(retention.after(SettingScope.CLUSTER, change), counted::add);
         world.world.runFor(SECOND);
-        assertThat(counted).hasSize(isUnreadable ? 0 : 1).doesNotContain(0L);
+        assertThat(counted).containsExactly(30L);
     }
 
     @Test
