@@ -96,6 +96,11 @@ public final class ConsumerLoads {
             this.whenLoaded = whenLoaded;
         }
 
+        /// Replaces the callback.
+        void reportTo(Runnable other) {
+            whenLoaded = other;
+        }
+
         /// Drops the load if it has not started, and in any case its callback.
         void cancel() {
             whenLoaded = () -> {};

@@ -177,6 +177,32 @@ final class ColdPullTest {
     }
 
     @Test
+    void a_consumer_that_pulls_again_keeps_its_turn_at_a_slow_disk() {
+        send(96, 20_000);
+        evict(MILLI);
+        for (int offset = 0; offset < 96; offset += 32) ask(shortPoll(offset).add("maxMsgNums", 1));
+        cache.coldReadTakes(7 * SECOND);
+        // Five batches take all the reads that may be in flight.
+        for (int i = 0; i < 5; i++) post(shortPoll(1));
+        int first = post(shortPoll(65));
+        world.world.runFor(9 * SECOND);
+        post(Fields.builder().addAll(ConsumerWorld.pull("g", "T", 0, 33, 6, 20_000, "*", 1)));
+        world.world.runFor(2 * SECOND);
+        var answer = line.answer(first).orElseThrow();
+        assertThat(answer.code()).isEqualTo(ResponseCode.PULL_RETRY_IMMEDIATELY);
+
+        for (int i = 0; i < 20 && answer.code() == ResponseCode.PULL_RETRY_IMMEDIATELY; i++)
+            answer = ask(shortPoll(65));
+
+        assertThat(bodies(answer)).startsWith(65 + PADDING);
+        int later = post(shortPoll(33));
+        world.world.runFor(MILLI);
+        assertThat(line.answer(later))
+                .as("the messages that were requested later")
+                .isEmpty();
+    }
+
+    @Test
     void a_shard_that_closes_ends_its_waiting_pulls_and_releases_their_memory() {
         postQueuedPulls();
         post(Fields.builder().addAll(ConsumerWorld.pull("g", "T", 2, 0, 6, 15_000, "*", 1)));
