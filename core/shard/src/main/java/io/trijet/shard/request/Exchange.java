@@ -309,10 +309,12 @@ public final class Exchange {
         request.drop();
     }
 
-    /// Ends a request that its shard cannot serve any more.
+    /// Ends a request that its shard cannot serve any more. A poll is not left to a client that overlooks a close.
     void cutOff(String why) {
         end(State.CUT_OFF);
-        if (!request.isOneWay()) connection().close(why);
+        if (request.isOneWay()) return;
+        if (request.isPoll() && !request.isForwarded()) request.giveBack(why);
+        else connection().close(why);
     }
 
     private void fail() {

@@ -25,7 +25,10 @@ final class FailedOffsetQueries {
     /// Returns true if the result is a temporary failure that the client would take for a missing offset.
     static boolean wouldBeMisread(ArrivedRequest request, Result result) {
         if (!(request.content() instanceof ConsumerRequest.QueryConsumerOffset)) return false;
-        if (result.code() != ResponseCode.SYSTEM_BUSY && result.code() != ResponseCode.SYSTEM_ERROR) return false;
+        boolean isTemporary = result.code() == ResponseCode.SYSTEM_BUSY
+                || result.code() == ResponseCode.SYSTEM_ERROR
+                || result.code() == ResponseCode.SERVICE_NOT_AVAILABLE;
+        if (!isTemporary) return false;
         var client = request.format();
         return client.language() == Language.CPP
                 || (client.language() == Language.JAVA && client.version() < FIRST_SAFE_JAVA_VERSION);

@@ -7,6 +7,7 @@ import io.trijet.environment.Scope;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.leader.ShardLeadership;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
@@ -97,6 +98,8 @@ public final class WaitingRoom {
     public void cutOffAll(String why) {
         var all = new ArrayList<Exchange>();
         for (var exchange = newest; exchange != null; exchange = exchange.older()) all.add(exchange);
+        // Polls come first, because they may get a response, which a closed connection would not carry.
+        all.sort(Comparator.comparing(exchange -> !exchange.request().isPoll()));
         for (var exchange : all)
             if (!exchange.isAnswered() && !exchange.request().isOneWay()) exchange.cutOff(why);
     }
@@ -136,6 +139,7 @@ public final class WaitingRoom {
     }
 
     private void close() {
+        cutOffAll(CLOSED);
         while (newest != null) newest.cutOff(CLOSED);
     }
 }

@@ -4,16 +4,28 @@ package io.trijet.shard.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.environment.Address;
+import io.trijet.environment.Connection;
+import io.trijet.environment.Lane;
 import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
+import io.trijet.protocol.Command;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.HeaderEncoding;
+import io.trijet.protocol.InvalidRequestException;
+import io.trijet.protocol.ReplyFormat;
 import io.trijet.protocol.Request;
+import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.Result;
 import io.trijet.protocol.body.BatchAck;
+import io.trijet.protocol.name.ClientVersion;
+import io.trijet.protocol.name.Language;
 import io.trijet.shard.ShardFixture;
 import io.trijet.shard.leader.ShardLeadership;
 import java.io.IOException;
+import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,9 +49,57 @@ final class WaitingRoomTest {
     private Exchange enter() {
         var content = new Request.AcknowledgeBatch(new BatchAck("broker-a", List.of()));
         var submission = new Submission(Optional.empty(), Optional.empty(), sender);
+        return enter(ArrivedRequest.submitted(content, submission, sender, 0));
+    }
+
+    private Exchange enter(ArrivedRequest request) {
         var entered = new ArrayList<Exchange>();
-        shard.on(() -> room.enter(ArrivedRequest.submitted(content, submission, sender, 0), entered::add));
+        shard.on(() -> room.enter(request, entered::add));
         return entered.getFirst();
+    }
+
+    /// Returns a remoting client's request about one queue.
+    private static ArrivedRequest requestOf(Language language, int code, ClientEnd client)
+            throws InvalidRequestException {
+        var fields = Fields.builder()
+                .add("consumerGroup", "g")
+                .add("topic", "T")
+                .add("queueId", 0)
+                .add("queueOffset", 0)
+                .add("maxMsgNums", 1)
+                .add("sysFlag", 0)
+                .add("commitOffset", 0)
+                .add("suspendTimeoutMillis", 0)
+                .add("subVersion", 0)
+                .build();
+        int version = ClientVersion.number("4.9.8");
+        var frame = new Frame(HeaderEncoding.JSON, code, language, version, 1, 0, null, fields, Response.NO_BODY);
+        var format = new ReplyFormat(HeaderEncoding.JSON, language, version, 1, false);
+        var command = Command.of(code).orElseThrow();
+        return new ArrivedRequest(command, command.read(frame), fields, Response.NO_BODY, format, client, 0, null);
+    }
+
+    /// Records what a remoting client notices.
+    private static final class ClientEnd implements Connection {
+        final List<String> events = new ArrayList<>();
+
+        @Override
+        public Address remote() {
+            return new Address("127.0.0.1", 2);
+        }
+
+        @Override
+        public void push(MemorySegment response) {
+            events.add("response");
+        }
+
+        @Override
+        public void close(String why) {
+            events.add("close");
+        }
+
+        @Override
+        public void onClosed(Lane lane, Runnable whenClosed) {}
     }
 
     private long usedBytes() {
@@ -87,6 +147,29 @@ final class WaitingRoomTest {
         shard.on(callback::run);
 
         assertThat(results).map(Result::code).containsExactly(ResponseCode.SERVICE_NOT_AVAILABLE);
+    }
+
+    @Test
+    void an_old_client_gets_no_error_for_an_offset_query_that_outlasts_its_term() throws InvalidRequestException {
+        var client = new ClientEnd();
+        var exchange = enter(requestOf(Language.JAVA, RequestCode.QUERY_CONSUMER_OFFSET, client));
+        var callback = exchange.resuming(() -> exchange.answer(Response.ok()));
+
+        shard.on(shard.appender::close);
+        shard.on(callback::run);
+
+        assertThat(client.events).containsExactly("close");
+    }
+
+    @Test
+    void a_client_that_overlooks_a_close_gets_a_response_to_its_pull_before_it() throws InvalidRequestException {
+        var client = new ClientEnd();
+        enter(requestOf(Language.GO, RequestCode.PULL_MESSAGE, client));
+        enter(requestOf(Language.GO, RequestCode.QUERY_CONSUMER_OFFSET, client));
+
+        shard.on(() -> room.cutOffAll("the indexes move back"));
+
+        assertThat(client.events).containsExactly("response", "close");
     }
 
     @Test
