@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
 /// answered.
 final class BlockingClient {
     static final int FILLERS_PER_SEGMENT = 8;
+    private static final int MAX_BUSY_RETRIES = 20;
 
     private final ScenarioCluster stage;
     private final SimulatedClient caller;
@@ -77,8 +78,18 @@ final class BlockingClient {
 
     Frame expect(String check, int code, String shard, SimulatedClient.RequestSpec request) {
         var response = call(shard, request);
+        for (int left = MAX_BUSY_RETRIES; left > 0 && response.code() != code && isAtDrawnLimit(response); left--) {
+            stage.pass(100);
+            response = call(shard, request);
+        }
         stage.require(check, response.code() == code, "code " + response.code() + ", " + response.remark());
         return response;
+    }
+
+    /// Returns true for an overload that a single client can cause only because the run has drawn tiny limits, such as
+    /// 32 KiB of unindexed log. Real producers repeat such a request too.
+    private boolean isAtDrawnLimit(Frame response) {
+        return stage.cluster.plan().faults().contains(Fault.SMALL_SIZES) && response.code() == ResponseCode.SYSTEM_BUSY;
     }
 
     JsonValue json(String shard, SimulatedClient.RequestSpec request) {

@@ -3,8 +3,10 @@ package io.trijet.simulation;
 
 import io.trijet.broker.BrokerNode;
 import io.trijet.environment.Lane;
+import io.trijet.replication.detector.FailureDetector;
 import io.trijet.world.SimulatedNode;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// A graceful shutdown of one process, with the steps and timeouts of the server: `POST /v1/drain` if clients are to
@@ -100,16 +102,17 @@ final class GracefulStop {
         lane.at(machine.clock().nanos() + notice, () -> close(isDrained));
     }
 
-    /// Closes the broker, and exits once each shard's lane has run its remaining tasks.
+    /// Closes the broker, and exits once each lane that has files has run its remaining tasks.
     private void close(boolean isDrained) {
         lane.at(machine.clock().nanos() + CLOSE_NANOS, () -> end(false));
         member.announceStop();
         machine.hangUp();
         broker.close();
-        var shards = broker.config().shards();
-        var open = new AtomicInteger(shards.size());
-        for (var shard : shards)
-            member.lane(shard).post(() -> {
+        var lanes = new ArrayList<>(broker.config().shards());
+        lanes.add(FailureDetector.CHANNEL);
+        var open = new AtomicInteger(lanes.size());
+        for (var name : lanes)
+            member.lane(name).post(() -> {
                 if (open.decrementAndGet() == 0) lane.post(() -> closed(isDrained));
             });
     }
