@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// Reading one message of a batch verifies the whole record, so a task that reads many must yield.
+/// Reading one message of a batch may verify the whole record, so a task that reads many must yield.
 final class LargeBatchReadsTest {
     private static final int BATCH_MESSAGES = 100;
 
@@ -53,6 +53,10 @@ final class LargeBatchReadsTest {
                     i % queueCount,
                     bodies,
                     body -> body.startsWith("0") ? "TAGS\u0001first\u0002" : "KEYS\u0001k\u0002");
+        slowDownReads();
+    }
+
+    private void slowDownReads() {
         world.settle();
         leader.machine.disk().readTakes(MILLI / 20);
         leader.lane().post(this::watchLane);
@@ -106,6 +110,22 @@ final class LargeBatchReadsTest {
 
         assertThat(pages.getFirst().messages()).hasSize(50);
         assertThat(pages.getFirst().next()).isEqualTo(50);
+    }
+
+    @Test
+    void many_simultaneous_pulls_share_the_verification_of_a_very_large_batch() {
+        world.createTopic("T", 1);
+        var bodies = IntStream.range(0, 200).mapToObj(i -> i + "x".repeat(4000)).toList();
+        world.sendBatch("T", 0, bodies, _ -> "");
+        slowDownReads();
+        var pulls = IntStream.range(0, 30)
+                .mapToObj(i -> world.post(leader, line, RequestCode.PULL_MESSAGE, pull("g", "T", 0, i, 4, 0, "*", 0)))
+                .toList();
+
+        world.world.runUntil(() -> line.answered().size() == pulls.size(), 30 * SECOND);
+
+        for (int i = 0; i < pulls.size(); i++)
+            assertThat(bodies(line.answer(pulls.get(i)).orElseThrow())).startsWith(bodies.get(i));
     }
 
     @Test

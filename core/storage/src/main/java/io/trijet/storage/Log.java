@@ -162,7 +162,8 @@ public interface Log extends AutoCloseable {
 
     /// Returns exactly the bytes `[position, position + length)` of the record that starts at `record`. They must
     /// be below `writtenEnd` and within one segment, or in a record retained in a separate file below the log's
-    /// start. Verifies the record's checksum first, and throws `CorruptRecordException` on a mismatch.
+    /// start. Verifies the record's checksum first, and throws `CorruptRecordException` on a mismatch. Of a large
+    /// record that was verified recently, only the parts that contain these bytes are verified again.
     LogView read(long record, long position, int length) throws CorruptRecordException;
 
     /// Returns up to `maxBytes` unverified bytes starting at `position`. Stops at `writtenEnd`, the segment's end

@@ -14,6 +14,7 @@ import java.lang.foreign.MemorySegment;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /// Reads records from the log's segment files. Owned by the log's lane; any thread may close a view.
 ///
@@ -41,6 +42,7 @@ final class MappedReads {
     private final Segments segments;
     private final ReadBuffers buffers;
     private final LentViews lent = new LentViews();
+    private final VerifiedRecords verified;
     private final int lentFromBytes;
     private final int maxPieceBytes;
     private volatile long writtenEnd;
@@ -51,6 +53,7 @@ final class MappedReads {
         this.segments = segments;
         this.writtenEnd = writtenEnd;
         buffers = new ReadBuffers(tuning);
+        verified = new VerifiedRecords(tuning);
     }
 
     LentViews lent() {
@@ -63,6 +66,8 @@ final class MappedReads {
 
     /// Sets the end of the written bytes. Must be called on the lane.
     void writtenEnd(long position) {
+        // Other records will take the place of the truncated ones.
+        if (position < writtenEnd) verified.clear();
         writtenEnd = position;
     }
 
@@ -146,19 +151,22 @@ final class MappedReads {
         long end = writtenEnd;
         if (record >= end) throw new IllegalArgumentException("record " + record + " past written end " + end);
         var segment = at(record, end);
+        var parts = verified.find(record, position, length);
+        var fromParts = parts == null ? null : readParts(segment, parts, position, length);
+        if (fromParts != null) return fromParts;
         // Usually the record ends with the requested message.
         long likely =
                 Math.clamp(RecordLayout.aligned(position + length - record), RecordLayout.HEADER_BYTES, maxPieceBytes);
         var piece = buffers.take(likely);
         try {
-            var found = check(segment, record, Math.min(end, segment.end()) - record, piece, likely);
+            var found = check(segment, record, Math.min(end, segment.end()) - record, piece, likely, length);
             boolean inside = position >= record + RecordLayout.HEADER_BYTES
                     && length >= 0
                     && position + length <= record + found.length();
             if (!inside)
                 throw new IllegalArgumentException(
                         "bytes " + position + " + " + length + " are not in the payload of the record at " + record);
-            if (length >= lentFromBytes && lent.mayLend(position)) return lend(segment, record, position, length);
+            if (isLent(position, length)) return lend(segment, record, position, length);
             var copy = MemorySegment.ofArray(new byte[length]);
             if (found.length() <= piece.byteSize()) copy.copyFrom(piece.asSlice(position - record, length));
             else read(segment, record, position, copy);
@@ -166,6 +174,29 @@ final class MappedReads {
         } finally {
             buffers.release(piece);
         }
+    }
+
+    /// Reads and verifies only the parts of a record that contain the wanted bytes. Returns null if they have
+    /// changed, which leaves the verdict to the record's own checksum.
+    private @Nullable LogView readParts(Segment segment, PartChecksums parts, long position, int length)
+            throws CorruptRecordException {
+        long start = parts.startOf(position);
+        long bytes = parts.endFrom(position + length) - start;
+        var buffer = buffers.take(bytes);
+        try {
+            var found = buffer.asSlice(0, bytes);
+            read(segment, parts.record(), start, found);
+            if (!parts.matches(start, found)) return null;
+            if (isLent(position, length)) return lend(segment, parts.record(), position, length);
+            var copy = MemorySegment.ofArray(new byte[length]);
+            return new View(copy.copyFrom(found.asSlice(position - start, length)), () -> {});
+        } finally {
+            buffers.release(buffer);
+        }
+    }
+
+    private boolean isLent(long position, int length) {
+        return length >= lentFromBytes && lent.mayLend(position);
     }
 
     private LogView lend(Segment segment, long record, long position, int length) throws CorruptRecordException {
@@ -196,7 +227,7 @@ final class MappedReads {
         long room = Math.min(writtenEnd, segment.end()) - position;
         var piece = buffers.take(RecordLayout.HEADER_BYTES);
         try {
-            return check(segment, position, room, piece, RecordLayout.HEADER_BYTES)
+            return check(segment, position, room, piece, RecordLayout.HEADER_BYTES, Long.MAX_VALUE)
                     .previous();
         } finally {
             buffers.release(piece);
@@ -208,8 +239,9 @@ final class MappedReads {
 
     /// Verifies the checksum of the record at `position`, reading it in chunks through `piece`. On return `piece`
     /// holds the last chunk, or the whole record if it fits. `minBytes` is a lower bound on the record's size.
-    /// Bytes after the record are not read, because they may be unreadable.
-    private static VerifiedHeader check(Segment segment, long position, long room, MemorySegment piece, long minBytes)
+    /// Bytes after the record are not read, because they may be unreadable. The caller needs `wantedBytes` of it.
+    private VerifiedHeader check(
+            Segment segment, long position, long room, MemorySegment piece, long minBytes, long wantedBytes)
             throws CorruptRecordException {
         long first = Math.min(room, minBytes);
         read(segment, position, position, piece.asSlice(0, first));
@@ -222,18 +254,21 @@ final class MappedReads {
         long size = RecordLayout.aligned(length);
         long read = Math.min(size, piece.byteSize());
         if (read > first) read(segment, position, position + first, piece.asSlice(first, read - first));
+        var parts = verified.gainsFromParts(size, wantedBytes) ? new PartChecksums(position, length) : null;
         var crc = new CRC32C();
         crc.update(piece.asSlice(0, RecordLayout.BEFORE_CRC_BYTES).asByteBuffer());
         long from = RecordLayout.AFTER_CRC;
         for (long at = 0; at < size; at += read) {
             if (at > 0) readPiece(segment, position, position + at, size - at, piece);
             crc.update(piece.asSlice(from, Math.min(read, size - at) - from).asByteBuffer());
+            if (parts != null) parts.add(piece.asSlice(0, Math.min(read, size - at)));
             from = 0;
         }
         int computed = (int) crc.getValue();
         if (computed != stored)
             throw new CorruptRecordException(
                     position, RecordFault.wrongChecksum(stored, computed).message());
+        if (parts != null) verified.add(parts);
         return new VerifiedHeader(length, previous);
     }
 

@@ -79,6 +79,17 @@ public final class DerivedIndexes implements AutoCloseable {
         for (var part : parts) part.index.fedTo(Math.max(position, part.index.position()));
     }
 
+    /// Returns true if an index must write some of its entries before it receives more.
+    public boolean isOverdue() {
+        for (int i = 0; i < parts.size(); i++) if (parts.get(i).index.isOverdue()) return true;
+        return false;
+    }
+
+    /// Does one task's share of each index's overdue writing.
+    public void writeOverdue() throws IOException {
+        for (var part : parts) part.index.writeOverdue();
+    }
+
     /// Writes some of each index's in-memory entries to disk, so that more of the log can be deleted.
     public void flushStep() throws IOException {
         for (var part : parts) part.index.flushStep();

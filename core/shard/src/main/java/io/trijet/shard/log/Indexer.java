@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 /// Owned by the shard's lane. Records are usually indexed in the pass that committed them; a longer scan yields between
 /// small steps. Each derived structure tracks its own position, so a scan may begin below it without giving it a record
 /// twice. Indexing pauses while it loads a cold part of the log, or the index entries that the next record needs.
+/// A record is added in one task, but the writing of index files that a large one makes due takes steps of its own.
 public final class Indexer {
     /// The number of bytes indexed immediately, without yielding, when the safe end (high watermark) advances.
     private static final Tunable FIRST_STEP_BYTES = new Tunable("Indexer.FIRST_STEP_BYTES", 1 << 18, 64);
@@ -197,7 +198,11 @@ public final class Indexer {
         } catch (CorruptRecordException e) {
             stopAt(e);
         }
-        return isSuspended() || isCaughtUp() ? Job.Next.DONE : Job.Next.MORE;
+        return isSuspended() || isFinished() ? Job.Next.DONE : Job.Next.MORE;
+    }
+
+    private boolean isFinished() {
+        return isCaughtUp() && !targets.indexes.isOverdue();
     }
 
     /// Suspends indexing at a corrupt record until it is repaired. Without another replica, stops the node: the
@@ -224,6 +229,12 @@ public final class Indexer {
     }
 
     private void advance(int bytes) throws IOException, ColdReadException {
+        if (targets.indexes.isOverdue()) {
+            targets.indexes.writeOverdue();
+            // The step that follows may be the one that reports having caught up.
+            indexing.wake();
+            return;
+        }
         hasDeletedInStep = false;
         boolean isWalk = walked < safeEnd;
         if (isWalk) indexSome(bytes);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.shard.ShardFixture;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.state.StateChange;
+import io.trijet.storage.index.IndexConfig;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,6 +16,44 @@ import org.junit.jupiter.api.Test;
 
 /// The amount of work in one step of indexing.
 final class IndexerTest {
+    private static final long MILLI = 1_000_000;
+
+    private long longestStallNanos;
+
+    /// Writing the index file of 4 MiB takes 400 ms here.
+    @Test
+    void the_index_file_that_many_keys_make_due_is_written_in_several_tasks() throws IOException {
+        var shard = ShardFixture.single();
+        shard.putTopic("T", Map.of());
+        shard.node.disk().workTakes(MILLI / 10);
+        indexKeys(shard, IndexConfig.DEFAULT.pendingEntries());
+        assertThat(shard.indexes.keys().durablePosition()).isZero();
+        shard.on(() -> watchLane(shard));
+
+        indexKeys(shard, IndexConfig.DEFAULT.pendingEntries() / 2);
+
+        assertThat(shard.indexes.keys().durablePosition()).isPositive();
+        assertThat(longestStallNanos).isLessThan(250 * MILLI);
+    }
+
+    /// Indexes a record as if it had `count` keys. The fixture's segments are too small for a real one.
+    private static void indexKeys(ShardFixture shard, int count) {
+        shard.on(() -> {
+            long record = shard.log.end();
+            for (int i = 0; i < count; i++) shard.indexes.keys().append(i, record, record + 1, 0);
+        });
+        shard.send("T", 1);
+    }
+
+    private void watchLane(ShardFixture shard) {
+        var clock = shard.context.clock();
+        long dueNanos = clock.nanos() + MILLI;
+        shard.context.lane().at(dueNanos, () -> {
+            longestStallNanos = Math.max(longestStallNanos, clock.nanos() - dueNanos);
+            watchLane(shard);
+        });
+    }
+
     @Test
     void a_follower_yields_between_topic_deletions() throws IOException {
         var pair = ShardFixture.pair();

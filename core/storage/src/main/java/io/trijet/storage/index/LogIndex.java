@@ -22,6 +22,15 @@ public interface LogIndex extends AutoCloseable {
     /// Called when all records below `position` have been added. May write to the disk.
     void fedTo(long position) throws IOException;
 
+    /// Returns true if `fedTo` has left writing to later tasks, because a large record added many entries at once.
+    /// Until that is done, more entries would only fill the memory.
+    default boolean isOverdue() {
+        return false;
+    }
+
+    /// Does one task's share of the overdue writing, if there is any.
+    default void writeOverdue() throws IOException {}
+
     /// Writes some of the in-memory entries, however few there are, so that old log segments can be deleted. Called
     /// every second until `durablePosition` is high enough.
     void flushStep() throws IOException;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
+import io.trijet.environment.Tunable;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -14,10 +15,14 @@ final class PendingRun {
     /// outpace arrivals, so that the file is complete before the next one is due.
     private static final int PACE = 8;
 
+    /// The number of entries that one task processes for the index file. The rest of what is due becomes overdue.
+    private static final Tunable TASK_ENTRIES = new Tunable("PendingRun.TASK_ENTRIES", 1 << 15, 16);
+
     private final RunIndex index;
     private @Nullable RunDraft draft;
     private int entries;
     private int gathered;
+    private int dueSteps;
 
     PendingRun(RunIndex index) {
         this.index = index;
@@ -38,15 +43,31 @@ final class PendingRun {
         draft = index.files.begin(to, content);
         entries = count;
         gathered = count;
+        dueSteps = 0;
     }
 
     /// Writes the next part of the index file, and returns true if the file is now complete. `count` is the number
     /// of entries in memory: the more it has grown since the last call, the more is written.
     boolean advance(int count) throws IOException {
+        if (draft == null) return false;
+        dueSteps += Math.max(0, 1 + PACE * (count - gathered) / index.config.stepEntries());
+        gathered = count;
+        return writeDue();
+    }
+
+    /// Returns true if more entries have arrived than the writing has made up for.
+    boolean isOverdue() {
+        return draft != null && dueSteps > 0;
+    }
+
+    /// Writes one task's share of what is due, and returns true if the file is now complete. An index that exceeds
+    /// its memory limit cannot wait, and writes all that is due.
+    boolean writeDue() throws IOException {
         var begun = draft;
         if (begun == null) return false;
-        int steps = 1 + PACE * (count - gathered) / index.config.stepEntries();
-        gathered = count;
+        int taskSteps = Math.ceilDiv(index.tuning.get(TASK_ENTRIES), index.config.stepEntries());
+        int steps = dueSteps <= taskSteps || index.exceedsMemory() ? dueSteps : taskSteps;
+        dueSteps -= steps;
         boolean isWritten = write(begun, steps);
         if (isWritten) finish();
         return isWritten;

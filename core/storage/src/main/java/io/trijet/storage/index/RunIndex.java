@@ -85,8 +85,23 @@ abstract class RunIndex implements LogIndex {
     }
 
     @Override
+    public boolean isOverdue() {
+        return next.isOverdue();
+    }
+
+    @Override
+    public void writeOverdue() throws IOException {
+        if (next.writeDue()) merger.maybeMerge();
+        account();
+    }
+
+    final boolean exceedsMemory() {
+        return unstoredBytes() > maxUnstoredBytes();
+    }
+
+    @Override
     public void trim() throws IOException {
-        if (unstoredBytes() > maxUnstoredBytes()) {
+        if (exceedsMemory()) {
             next.finishOrAbort();
             if (isRunDue()) begin();
             next.finishOrAbort();
