@@ -73,7 +73,7 @@ final class AccessTest {
     }
 
     @Test
-    void users_are_made_once_every_node_knows_them() throws Exception {
+    void users_cannot_be_created_before_the_upgrade_is_finished() throws Exception {
         var old = new TestCluster(
                 ReplicationMode.RAFT,
                 3,
@@ -94,7 +94,7 @@ final class AccessTest {
 
     /// Whoever waits until a new cluster serves clients is never told that its first user does not exist.
     @Test
-    void a_new_cluster_lets_nobody_in_before_its_first_user_exists() {
+    void a_new_cluster_admits_clients_only_once_its_first_user_exists() {
         var started = new TestCluster(ReplicationMode.RAFT, 3, settings -> settings.with(enforcing()));
         started.nodes.forEach(TestCluster.Node::start);
         for (var node : started.nodes) {
@@ -109,7 +109,7 @@ final class AccessTest {
 
     /// It begins at the feature level that has no users, and would tell everybody that their user does not exist.
     @Test
-    void a_node_on_a_new_disk_lets_nobody_in_before_it_has_read_the_log() {
+    void a_node_with_a_new_disk_rejects_clients_until_it_has_loaded_the_users() {
         var world = ConsumerWorld.configured(ReplicationMode.RAFT, 3, settings -> settings.with(enforcing()));
         world.node(1).kill();
         world.node(2).kill();
@@ -200,7 +200,7 @@ final class AccessTest {
     }
 
     @Test
-    void a_revoked_user_is_out_on_every_node_once_that_is_answered() {
+    void a_disabled_user_is_denied_on_every_node_once_the_change_is_acknowledged() {
         create(TEAM_A);
         allow(TEAM_A, "Topic:*", "Pub");
         var clients = List.of(client(0, TEAM_A), client(1, TEAM_A), client(2, TEAM_A));
@@ -242,7 +242,7 @@ final class AccessTest {
     }
 
     @Test
-    void a_pull_that_waits_gives_a_revoked_user_nothing() {
+    void a_long_poll_is_denied_if_its_user_is_deleted_meanwhile() {
         create(TEAM_A);
         allow(TEAM_A, "Topic:*", "Pub", "Sub");
         allow(TEAM_A, "Group:*", "Sub");
@@ -259,7 +259,7 @@ final class AccessTest {
     }
 
     @Test
-    void a_message_that_waits_in_a_topic_of_the_brokers_own_is_given_for_the_topic_that_it_is_for() {
+    void viewing_a_delayed_or_half_message_needs_permission_on_its_target_topic() {
         create(TEAM_A);
         create(TEAM_B);
         allow(TEAM_A, "Topic:a", "Pub", "Sub");
@@ -282,7 +282,7 @@ final class AccessTest {
 
     /// Offsets can be guessed, and the topic beside one may be a lie.
     @Test
-    void a_message_that_is_named_by_its_place_is_given_for_its_own_topic_only() {
+    void a_message_addressed_by_physical_offset_needs_permission_on_its_own_topic() {
         create(TEAM_A);
         create(TEAM_B);
         allow(TEAM_A, "Topic:a", "Pub", "Sub");
@@ -381,14 +381,14 @@ final class AccessTest {
     }
 
     @Test
-    void there_are_max_users_at_most() {
+    void a_user_beyond_max_users_is_rejected() {
         for (int i = 1; i < 10; i++) create(new Credentials("user" + i, "x"));
         assertThat(put(RequestCode.AUTH_CREATE_USER, TEAM_A, false, true).remark())
                 .contains("max-users");
     }
 
     @Test
-    void a_pull_that_waits_goes_on_when_its_user_only_gained() {
+    void a_long_poll_survives_a_user_change_that_revokes_nothing() {
         create(TEAM_A);
         allow(TEAM_A, "Topic:*", "Pub", "Sub");
         allow(TEAM_A, "Group:*", "Sub");
@@ -402,7 +402,7 @@ final class AccessTest {
     }
 
     @Test
-    void a_pull_that_a_quota_held_keeps_its_signature_although_it_commits_nothing() {
+    void a_throttled_pull_stays_authorized_when_the_users_change() {
         create(TEAM_A);
         allow(TEAM_A, "Topic:*", "Pub", "Sub");
         allow(TEAM_A, "Group:*", "Sub");
@@ -479,7 +479,7 @@ final class AccessTest {
 
     /// A permissive node of an earlier version forwards what nobody signed.
     @Test
-    void the_leader_judges_changes_of_users_that_another_node_let_in() {
+    void the_leader_authenticates_forwarded_user_changes_again() {
         for (var node : cluster.nodes) {
             var answers = new ArrayList<Optional<Frame>>();
             node.broker()
@@ -498,7 +498,7 @@ final class AccessTest {
     }
 
     @Test
-    void who_may_write_the_data_directory_of_any_node_gives_the_super_user_another_secret() throws Exception {
+    void a_super_user_file_on_any_node_resets_the_super_users_secret() throws Exception {
         for (int number = 0; number < 3; number++) {
             var fresh = new Credentials("admin", "fresh" + number);
             wantSuperUser(cluster.node(number), fresh);
@@ -511,7 +511,7 @@ final class AccessTest {
     }
 
     @Test
-    void a_stopped_cluster_gets_the_super_user_of_the_data_directory_when_it_starts() throws Exception {
+    void a_super_user_file_is_applied_when_a_stopped_cluster_starts() throws Exception {
         cluster.pass(Duration.ofSeconds(12));
         cluster.nodes.forEach(TestCluster.Node::cutPower);
         var other = new Credentials("another-admin", "fresh");
@@ -522,7 +522,7 @@ final class AccessTest {
     }
 
     @Test
-    void a_wish_that_a_node_took_before_it_died_is_not_repeated() throws Exception {
+    void an_interrupted_or_malformed_super_user_file_is_rejected_and_not_applied() throws Exception {
         write(cluster.node(1), new SuperUserFile.Taken().text());
         cluster.pass(Duration.ofSeconds(3));
         assertThat(read(cluster.node(1))).startsWith("refused: the node stopped");
@@ -536,7 +536,7 @@ final class AccessTest {
     }
 
     @Test
-    void a_recovery_outlasts_an_outage_and_the_eviction_of_its_file() throws Exception {
+    void a_super_user_reset_survives_an_outage_and_the_eviction_of_its_file() throws Exception {
         var node = interruptedRecovery(TEAM_A);
         node.machine.disk().pageCache().coldReadTakes(1_000_000);
         node.machine.disk().pageCache().evictAll();
@@ -554,7 +554,7 @@ final class AccessTest {
     }
 
     @Test
-    void a_recovery_does_not_report_its_success_for_the_next_one() throws Exception {
+    void a_second_super_user_reset_is_applied_while_the_first_is_in_progress() throws Exception {
         var node = claimedRecovery(TEAM_A);
         wantSuperUser(node, TEAM_B);
         cluster.until(() -> !node.machine.disk().exists(SuperUserFile.NAME));
@@ -598,7 +598,7 @@ final class AccessTest {
     }
 
     @Test
-    void the_only_super_user_is_not_disabled_in_any_mode_but_may_go_where_nothing_is_checked() {
+    void the_last_super_user_cannot_be_disabled_but_can_be_deleted_if_access_control_is_off() {
         var open = start(AccessMode.DISABLED);
         var admin = client(open, open.node(0), ADMIN);
         var name = Fields.of("username", "admin");
@@ -623,7 +623,7 @@ final class AccessTest {
 
     /// As clients of version 5 do, with the time of the call.
     @Test
-    void who_signs_a_text_only_is_judged_as_its_user() {
+    void a_signed_text_is_authenticated_and_authorized_as_its_user() {
         var user = new Credentials("user1", "secret1");
         assertThat(put(RequestCode.AUTH_CREATE_USER, user, false, true).code()).isZero();
         cluster.pass(Duration.ofSeconds(1));

@@ -25,7 +25,7 @@ final class AdmissionTest {
     }
 
     @Test
-    void a_node_without_a_majority_shuts_clients_out_and_admits_them_again_when_another_is_back() {
+    void a_node_stops_admitting_clients_without_a_majority_and_resumes_with_one() {
         var cluster = started(ReplicationMode.RAFT, 2);
         var left = cluster.node(2);
         cluster.node(0).kill();
@@ -52,7 +52,7 @@ final class AdmissionTest {
     }
 
     @Test
-    void who_listens_later_learns_at_once_that_clients_are_shut_out() {
+    void a_late_admission_listener_gets_the_current_state_at_once() {
         var cluster = started(ReplicationMode.RAFT, 2);
         cluster.node(0).kill();
         cluster.node(1).kill();
@@ -64,7 +64,7 @@ final class AdmissionTest {
     }
 
     @Test
-    void a_node_whose_disk_is_stuck_shuts_clients_out_and_admits_them_again_when_it_writes_again() {
+    void a_node_stops_admitting_clients_while_its_disk_is_stalled() {
         var cluster = started(ReplicationMode.RAFT, 0);
         cluster.node(0)
                 .machine
@@ -79,7 +79,7 @@ final class AdmissionTest {
     }
 
     @Test
-    void a_node_that_starts_alone_lets_clients_in_while_the_others_may_still_come() {
+    void a_node_that_starts_alone_admits_clients_for_a_grace_period() {
         var cluster = new TestCluster(ReplicationMode.RAFT, 3);
         cluster.node(0).start();
         cluster.node(0).broker().onAdmission(why -> heard.add(why.map(AdmissionRejection::message)));
@@ -90,7 +90,7 @@ final class AdmissionTest {
     }
 
     @Test
-    void a_node_that_slept_does_not_take_the_others_for_gone() {
+    void a_node_keeps_admitting_clients_after_its_own_pause() {
         var cluster = started(ReplicationMode.RAFT, 2);
         cluster.node(0).kill();
         cluster.node(2).machine.pause();
@@ -101,7 +101,7 @@ final class AdmissionTest {
     }
 
     @Test
-    void a_master_that_is_not_elected_serves_alone() {
+    void a_sync_master_admits_clients_without_a_majority() {
         var cluster = started(ReplicationMode.SYNC, 0);
         cluster.node(1).kill();
         cluster.node(2).kill();

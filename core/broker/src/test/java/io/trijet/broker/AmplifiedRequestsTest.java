@@ -49,7 +49,7 @@ final class AmplifiedRequestsTest {
     }
 
     @Test
-    void shared_subscriptions_are_repeated_only_as_far_as_the_console_reads_them() {
+    void a_member_list_fails_once_its_repeated_subscriptions_exceed_the_console_limit() {
         var results = new ArrayList<Result>();
         var node = world.leader();
         for (int i = 0; i < 3; i++) {

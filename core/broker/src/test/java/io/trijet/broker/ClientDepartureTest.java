@@ -48,7 +48,7 @@ final class ClientDepartureTest {
     }
 
     @Test
-    void clients_are_sent_away_once_the_load_balancer_avoids_the_node_and_for_good_when_it_drains() {
+    void clients_are_redirected_once_the_load_balancer_avoids_the_node_and_finally_at_the_drain() {
         var cluster = start(Optional.of(ADDRESS));
         stepDown(cluster, 3);
         cluster.pass(Duration.ofMillis(1500));
@@ -62,7 +62,7 @@ final class ClientDepartureTest {
     }
 
     @Test
-    void without_a_load_balancer_they_stay_until_the_node_drains() {
+    void without_a_load_balancer_clients_are_not_redirected_during_a_step_down() {
         var cluster = start(Optional.empty());
         stepDown(cluster, 5);
 
@@ -73,7 +73,7 @@ final class ClientDepartureTest {
     }
 
     @Test
-    void a_node_that_nobody_can_replace_keeps_its_clients() {
+    void a_node_keeps_its_clients_if_no_other_node_can_take_over() {
         var cluster = start(Optional.of(ADDRESS));
         for (int node = 1; node < 3; node++) cluster.node(node).broker().stepDown(Duration.ofSeconds(30), _ -> {});
         cluster.pass(Duration.ofMillis(300));

@@ -76,7 +76,7 @@ class ClosedBrokersTest {
     }
 
     @Test
-    void producers_turn_away_from_one_broker_name_which_still_takes_what_comes() {
+    void a_closed_broker_name_is_read_only_in_routes_but_still_accepts_sends() {
         for (int node = 0; node < 3; node++) {
             var wiped = wipe(node, "broker-a");
             assertThat(wiped.code()).isZero();
@@ -89,7 +89,7 @@ class ClosedBrokersTest {
     }
 
     @Test
-    void it_holds_after_a_restart_and_for_new_topics_until_it_is_taken_back() {
+    void a_broker_name_stays_closed_after_a_restart_and_for_new_topics_until_it_is_reopened() {
         wipe(0, "broker-b");
         for (int node = 0; node < 3; node++) cluster.node(node).cutPower();
         cluster.start();
@@ -103,7 +103,7 @@ class ClosedBrokersTest {
     }
 
     @Test
-    void a_topic_that_was_closed_on_purpose_stays_closed() {
+    void reopening_a_broker_name_keeps_a_read_only_topic_read_only() {
         create(4, 4);
         wipe(0, "broker-b");
         ask(0, RequestCode.ADD_WRITE_PERM_OF_BROKER, Fields.of("brokerName", "broker-b"));
@@ -125,12 +125,12 @@ class ClosedBrokersTest {
     }
 
     @Test
-    void a_broker_name_that_nobody_has_has_no_topics() {
+    void closing_an_unknown_broker_name_affects_no_topics() {
         assertThat(TestClient.field(wipe(0, "broker-x"), "wipeTopicCount")).isEqualTo("0");
     }
 
     @Test
-    void the_marks_are_no_key_values_of_clients() {
+    void clients_cannot_change_closed_broker_names_through_the_key_value_config() {
         wipe(0, "broker-a");
         var mark = Fields.of("namespace", "TRIJET_CLOSED_BROKERS", "key", "broker-a", "value", "");
 
@@ -144,7 +144,7 @@ class ClosedBrokersTest {
     }
 
     @Test
-    void the_order_of_queues_is_reported_while_the_topic_has_them() {
+    void the_order_config_is_in_the_route_only_while_all_of_its_queues_exist() {
         var text = "broker-a:8;broker-b:8;broker-c:8";
         ask(0, RequestCode.PUT_KV_CONFIG, Fields.of("namespace", "ORDER_TOPIC_CONFIG", "key", "T", "value", text));
         assertThat(order()).hasValue(text);

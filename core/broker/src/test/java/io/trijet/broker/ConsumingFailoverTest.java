@@ -66,7 +66,7 @@ final class ConsumingFailoverTest {
     }
 
     @Test
-    void a_follower_serves_what_is_safe_while_the_leader_is_down() {
+    void a_follower_serves_committed_messages_while_the_leader_is_down() {
         world.createTopic("T", 4);
         consumerAt(world.leader());
         for (int i = 0; i < 3; i++) world.send("T", 1, "m" + i);
@@ -86,7 +86,7 @@ final class ConsumingFailoverTest {
     }
 
     @Test
-    void a_follower_never_calls_an_offset_wrong() {
+    void a_follower_without_a_leader_holds_a_pull_beyond_its_end_instead_of_correcting_it() {
         world.createTopic("T", 4);
         consumerAt(world.leader());
         world.send("T", 1, "m");
@@ -102,7 +102,7 @@ final class ConsumingFailoverTest {
     }
 
     @Test
-    void committed_offsets_are_the_promoted_leaders_too() {
+    void committed_offsets_survive_a_promotion() {
         world.createTopic("T", 4);
         consumerAt(world.leader());
         world.send("T", 1, "m");
@@ -131,7 +131,7 @@ final class ConsumingFailoverTest {
     }
 
     @Test
-    void what_a_leaderless_follower_receives_is_the_leaders_when_it_is_back() {
+    void offsets_committed_at_a_leaderless_follower_reach_the_leader_when_it_returns() {
         world.createTopic("T", 4);
         consumerAt(world.leader());
         for (int i = 0; i < 3; i++) for (int queue = 1; queue < 4; queue++) world.send("T", queue, "m" + i);
@@ -159,7 +159,7 @@ final class ConsumingFailoverTest {
     }
 
     @Test
-    void what_a_leaderless_follower_receives_is_known_to_another_that_is_promoted() {
+    void offsets_committed_at_a_leaderless_follower_reach_another_node_that_is_promoted() {
         world.createTopic("T", 4);
         consumerAt(world.leader());
         for (int i = 0; i < 3; i++) world.send("T", 1, "m" + i);
@@ -176,7 +176,7 @@ final class ConsumingFailoverTest {
 
     /// Else the group would skip the messages that get these offsets now.
     @Test
-    void what_a_leaderless_follower_receives_of_messages_that_the_next_leader_lacks_is_forgotten() {
+    void an_offset_committed_at_a_leaderless_follower_is_dropped_if_the_next_leader_lacks_its_messages() {
         world = ConsumerWorld.of(ReplicationMode.ASYNC, 3);
         world.createTopic("T", 4);
         consumerAt(world.leader());
@@ -203,7 +203,7 @@ final class ConsumingFailoverTest {
     }
 
     @Test
-    void what_a_leaderless_follower_receives_is_logged_when_it_is_promoted() {
+    void offsets_committed_at_a_leaderless_follower_are_logged_when_it_is_promoted() {
         world.createTopic("T", 4);
         consumerAt(world.leader());
         for (int i = 0; i < 3; i++) world.send("T", 1, "m" + i);
@@ -224,7 +224,7 @@ final class ConsumingFailoverTest {
     }
 
     @Test
-    void what_a_leaderless_follower_receives_does_not_undo_what_the_log_says() {
+    void an_offset_committed_at_a_leaderless_follower_does_not_lower_a_logged_offset() {
         world.createTopic("T", 4);
         consumerAt(world.leader());
         for (int i = 0; i < 3; i++) world.send("T", 1, "m" + i);
@@ -240,7 +240,7 @@ final class ConsumingFailoverTest {
     }
 
     @Test
-    void what_a_leaderless_follower_receives_of_a_new_group_is_logged_even_if_it_is_the_beginning() {
+    void offset_zero_of_a_new_group_at_a_leaderless_follower_is_logged_after_a_promotion() {
         world.createTopic("T", 4);
         consumerAt(world.leader());
         world.settle();
@@ -254,7 +254,7 @@ final class ConsumingFailoverTest {
     }
 
     @Test
-    void where_members_elect_progress_does_not_wait_for_a_leader_and_a_question_does() {
+    void without_a_raft_leader_an_offset_commit_is_busy_and_an_offset_query_waits() {
         var elected = ConsumerWorld.of(ReplicationMode.RAFT, 3);
         elected.createTopic("T", 4);
         elected.heartbeat(elected.leader(), elected.connect(), "c1", "g", "T", "*");
@@ -293,7 +293,7 @@ final class ConsumingFailoverTest {
     }
 
     @Test
-    void an_owner_that_is_not_safe_is_not_reported_and_the_client_does_not_wait_for_its_timeout() {
+    void a_lock_that_cannot_be_replicated_is_denied_without_waiting_for_the_timeout() {
         world.createTopic("T", 4);
         consumerAt(world.leader());
         world.node(1).kill();
@@ -342,7 +342,7 @@ final class ConsumingFailoverTest {
 
     /// The former leader's log stands still, and 0 still names it in the consumer's routes.
     @Test
-    void a_consumer_that_waits_at_a_former_leader_is_sent_to_the_next_one_and_kept_there() {
+    void a_long_poll_at_a_former_leader_is_redirected_to_the_new_leader_and_stays_there() {
         var elected = ConsumerWorld.of(ReplicationMode.RAFT, 3);
         elected.createTopic("T", 4);
         var former = elected.leader();
@@ -377,7 +377,7 @@ final class ConsumingFailoverTest {
     }
 
     @Test
-    void a_pull_that_waits_at_a_follower_is_answered_when_the_follower_knows_the_message_safe() {
+    void a_long_poll_at_a_follower_returns_once_the_follower_knows_the_message_is_committed() {
         world.createTopic("T", 4);
         consumerAt(world.leader());
         world.settle();

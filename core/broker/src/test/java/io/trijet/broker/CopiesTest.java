@@ -199,7 +199,7 @@ final class CopiesTest {
     }
 
     @Test
-    void operators_of_a_node_without_a_copy_read_messages_and_it_answers_for_no_other() {
+    void a_node_without_a_replica_serves_operator_reads_but_does_not_respond_for_the_broker_name() {
         cluster.start();
         var client = new TestClient(cluster, cluster.node(0), SHARD);
         for (var body : List.of("first", "second", "third")) client.sendMessage("T", body);
@@ -235,7 +235,7 @@ final class CopiesTest {
     }
 
     @Test
-    void copies_of_a_node_that_stays_away_are_made_again_and_it_belongs_to_the_cluster_when_it_returns() {
+    void replicas_of_an_absent_node_are_rebuilt_elsewhere_and_it_rejoins_when_it_returns() {
         cluster.start();
         keepThreeCopies();
         var dead = keeping().getFirst();
@@ -288,7 +288,7 @@ final class CopiesTest {
 
     /// Its routes are up to 30 s old, and its producers use the same connection.
     @Test
-    void a_consumer_at_a_node_that_gave_up_its_copy_gets_messages_and_keeps_its_connection() {
+    void a_consumer_at_a_node_without_a_replica_gets_messages_and_keeps_its_connection() {
         cluster.start();
         keepThreeCopies();
         var without = cluster.nodes.stream()
@@ -308,7 +308,7 @@ final class CopiesTest {
 
     @Test
     @Tag("long")
-    void a_removal_ends_without_its_operator_once_nobody_needs_the_votes() {
+    void a_node_removal_completes_by_itself_once_all_new_replicas_exist() {
         cluster.start();
         keepThreeCopies();
         var others = new ArrayList<>(cluster.nodes.subList(1, 5));
@@ -332,7 +332,7 @@ final class CopiesTest {
     }
 
     @Test
-    void a_node_whose_copies_were_made_again_is_no_voter_in_the_leaders_view() {
+    void the_leader_shows_a_node_whose_replicas_were_rebuilt_elsewhere_as_a_learner() {
         cluster.start();
         keepThreeCopies();
         cluster.node(4).kill();

@@ -44,7 +44,7 @@ final class DecodedBodiesTest {
 
     @ParameterizedTest
     @CsvSource({"0, 16000, 2", "1, 16000, 2", "0, 1, 20", "1, 1, 20"})
-    void only_as_many_wait_as_fit_the_budget_once_decoded(int node, int valueCount, int servedCount) {
+    void waiting_requests_are_limited_by_their_decoded_size(int node, int valueCount, int servedCount) {
         cluster.nodes.forEach(each -> each.machine.disk().fsyncTakes(FSYNC_NANOS, FSYNC_NANOS));
         var group = GroupConfig.named("slow").encode();
         connect(0).send(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, Fields.NONE, group, 0);
@@ -64,7 +64,7 @@ final class DecodedBodiesTest {
     }
 
     @Test
-    void a_small_one_is_served_while_sends_fill_the_budget() {
+    void a_small_request_is_served_while_sends_fill_the_budget() {
         cluster.nodes.forEach(each -> each.machine.disk().fsyncTakes(FSYNC_NANOS, FSYNC_NANOS));
         var flood = new FloodingClient(cluster.node(0), TestCluster.SHARD, Optional.empty());
         flood.send(5_000, TestClient.bytes("x"), 0);

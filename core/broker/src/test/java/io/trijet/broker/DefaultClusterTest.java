@@ -60,7 +60,7 @@ class DefaultClusterTest {
 
     @ParameterizedTest
     @CsvSource({"DELAY, 0", "DELAY, -1", "TIMER_DELAY_SEC, 0", "TIMER_DELIVER_MS, 1"})
-    void a_message_whose_delay_is_none_is_an_ordinary_one(String name, String value) {
+    void a_send_whose_delay_property_means_no_delay_succeeds(String name, String value) {
         for (int node = 0; node < 3; node++)
             assertThat(send(client(node), "T", MessageProperties.of(Map.of(name, value)))
                             .code())
@@ -91,7 +91,7 @@ class DefaultClusterTest {
     }
 
     @Test
-    void a_send_is_answered_with_the_messages_own_id() {
+    void a_send_response_has_the_unique_key_as_its_transaction_id() {
         var sent = send(client(1), "T", MessageProperties.of(Map.of("UNIQ_KEY", "7F00000100002A139A5518B4AAC20000")));
         assertThat(TestClient.field(sent, "transactionId")).isEqualTo("7F00000100002A139A5518B4AAC20000");
     }
@@ -108,7 +108,7 @@ class DefaultClusterTest {
     }
 
     @Test
-    void a_consumer_that_is_handed_a_message_is_given_its_broker_name() {
+    void a_directly_consumed_message_is_pushed_with_its_broker_name() {
         var sent = new TestClient(cluster, cluster.node(1), 1).sendMessage("T", "body");
         var consumer = consumer("T");
         cluster.pass(Duration.ofSeconds(2));
@@ -138,7 +138,7 @@ class DefaultClusterTest {
     }
 
     @Test
-    void a_group_without_retry_queues_gets_nothing_back() {
+    void a_send_back_for_a_group_without_retry_queues_stores_no_retry() {
         var client = client(0);
         var sent = send(client, "T", MessageProperties.NONE);
         var config = GroupConfig.fromJson(Json.read(TestClient.bytes("{\"groupName\":\"g\",\"retryQueueNums\":0}")));
@@ -182,7 +182,7 @@ class DefaultClusterTest {
     }
 
     @Test
-    void what_a_running_group_no_longer_subscribes_to_is_no_lag() {
+    void a_topic_that_a_running_group_has_unsubscribed_from_has_no_lag() {
         var client = client(0);
         for (var topic : List.of("old", "new")) send(client, topic, MessageProperties.NONE);
         var consumer = consumer("old");
@@ -227,7 +227,7 @@ class DefaultClusterTest {
                 "+lite.topic.expiration=5",
                 "+cleanup.polcy=DELETE"
             })
-    void a_topics_attribute_that_would_do_nothing_is_rejected_by_name(String attribute) {
+    void a_topic_attribute_without_effect_is_rejected_by_name(String attribute) {
         var rejected = createTopic(1, attribute);
         assertThat(rejected.code()).isEqualTo(ResponseCode.INVALID_PARAMETER);
         assertThat(rejected.remark()).contains("attribute " + attribute.substring(1), "has no effect here");
@@ -247,7 +247,7 @@ class DefaultClusterTest {
     }
 
     @Test
-    void a_groups_attributes_are_changed_by_signs_and_kept_by_other_updates() {
+    void group_attributes_are_added_with_plus_removed_with_minus_and_kept_by_other_updates() {
         assertThat(updateGroup("\"+priority.factor\":\"5\"")).isEqualTo(Map.of("priority.factor", "5"));
         assertThat(updateGroup("")).isEqualTo(Map.of("priority.factor", "5"));
         assertThat(updateGroup("\"-priority.factor\":\"\"")).isEmpty();

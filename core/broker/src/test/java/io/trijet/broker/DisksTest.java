@@ -88,7 +88,7 @@ final class DisksTest {
     }
 
     @Test
-    void a_removal_is_rejected_until_the_node_that_takes_the_copy_has_room() {
+    void a_node_removal_is_rejected_until_the_node_that_takes_the_replica_has_space() {
         use(cluster.node(0), 80);
         cluster.pass(Duration.ofSeconds(3));
         var without = listed().with(new NodeId("n3"), Role.LEAVING);
@@ -127,7 +127,7 @@ final class DisksTest {
     }
 
     @Test
-    void a_node_whose_disk_fills_while_it_is_to_copy_is_named() {
+    void a_node_whose_disk_fills_before_it_has_copied_its_replica_is_reported() {
         var first = cluster.node(0).config.self();
         use(cluster.node(0), 80);
         cluster.pass(Duration.ofSeconds(3));
@@ -141,7 +141,7 @@ final class DisksTest {
     }
 
     @Test
-    void a_copy_moves_from_a_fuller_disk_to_an_emptier_one_and_then_stays() {
+    void a_replica_moves_from_a_fuller_disk_to_an_emptier_one_and_then_stays() {
         use(cluster.node(2), 50);
         cluster.pass(AFTER.minusSeconds(3));
         assertThat(keeping()).containsExactly(1, 2, 3);

@@ -72,7 +72,7 @@ class EveryCommandTest {
     }
 
     @Test
-    void every_command_is_handled_wherever_it_may_come() {
+    void every_command_is_handled_on_each_shard_that_can_receive_it() {
         cluster.start();
         for (var command : Command.all()) {
             assertThat(isHandled(NAMES.getFirst(), command)).as(command.name()).isTrue();

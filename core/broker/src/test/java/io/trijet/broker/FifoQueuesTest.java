@@ -145,7 +145,7 @@ final class FifoQueuesTest {
     }
 
     @Test
-    void only_the_keys_of_a_broker_name_move_that_loses_the_topic() {
+    void deleting_the_topic_on_one_broker_name_moves_only_the_keys_of_that_broker_name() {
         createEverywhere(4);
         var before = places();
         ask(0, RequestCode.DELETE_TOPIC_IN_BROKER, Fields.of("topic", "T"));
@@ -154,7 +154,7 @@ final class FifoQueuesTest {
     }
 
     @Test
-    void a_topic_that_was_read_only_has_its_keys_where_they_were() {
+    void a_topic_created_read_only_has_its_original_key_placement_once_it_is_writable() {
         put(0, topic(4, 4, FIFO).add("trijetIfMissing", true));
         for (int shard = 0; shard < 3; shard++) put(shard, topic(4, 6, ""));
 
@@ -162,7 +162,7 @@ final class FifoQueuesTest {
     }
 
     @Test
-    void the_original_set_is_no_key_value_of_clients_and_goes_with_its_topic() {
+    void the_original_queue_set_is_read_only_for_clients_and_is_deleted_with_its_topic() {
         createEverywhere(4);
         put(1, topic(5, 6, ""));
         var entry = Fields.of("namespace", FifoQueues.NAMESPACE, "key", "T", "value", "broker-a=1");
@@ -186,7 +186,7 @@ final class FifoQueuesTest {
     }
 
     @Test
-    void another_topic_that_a_send_spreads_keeps_its_retention() {
+    void a_non_fifo_topic_keeps_its_retention_when_a_send_creates_it_on_another_broker_name() {
         put(1, topic(4, 6, "+reserve.time=720"));
         assertThat(sendTo(0)).isZero();
         ask(2, RequestCode.DELETE_TOPIC_IN_BROKER, Fields.of("topic", "T"));
@@ -197,7 +197,7 @@ final class FifoQueuesTest {
     }
 
     @Test
-    void an_operator_brings_it_to_a_new_broker_name_with_its_attributes_and_keys_move_only_then() {
+    void a_fifo_topic_reaches_a_new_broker_name_and_moves_keys_only_when_an_operator_adds_it() {
         createEverywhere(4);
         var before = places();
         addBrokerName();

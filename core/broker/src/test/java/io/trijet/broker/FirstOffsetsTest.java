@@ -48,7 +48,7 @@ final class FirstOffsetsTest {
     }
 
     @Test
-    void a_queue_that_has_its_first_message_is_read_from_there() {
+    void a_new_group_starts_at_the_first_message_of_a_queue_that_still_has_it() {
         send("T", "first");
         fillSegments(2);
         cluster.node(0).kill();
@@ -60,7 +60,7 @@ final class FirstOffsetsTest {
     }
 
     @Test
-    void so_is_one_whose_first_message_came_after_retention_had_passed_the_deletion() {
+    void a_new_group_starts_at_a_first_message_sent_after_retention_passed_the_topics_deletion() {
         for (int i = 0; i < 10 && cluster.node(0).shard().replication().start() == 0; i++) fillSegments(1);
         assertThat(cluster.node(0).shard().replication().start()).isPositive();
         send("T", "first");

@@ -101,7 +101,7 @@ class ForeignBrokersTest {
     }
 
     @Test
-    void their_topics_stand_in_routes_beside_ours() {
+    void topics_of_a_foreign_broker_appear_in_routes_beside_our_own() {
         cluster.start();
         client().sendMessage("T", "makes it here");
         registered();
@@ -124,7 +124,7 @@ class ForeignBrokersTest {
     }
 
     @Test
-    void nobody_registers_unless_it_is_switched_on() {
+    void registration_is_rejected_unless_foreign_brokers_are_enabled() {
         var other = new TestCluster(ReplicationMode.SINGLE, 1);
         other.start();
 
@@ -175,7 +175,7 @@ class ForeignBrokersTest {
     }
 
     @Test
-    void a_broker_that_is_stopped_takes_itself_out() {
+    void a_foreign_broker_that_unregisters_leaves_the_routes() {
         cluster.start();
         var old = registered();
         var slave = client();
@@ -215,7 +215,7 @@ class ForeignBrokersTest {
     }
 
     @Test
-    void one_topic_of_a_broker_that_is_not_known_is_not_taken_for_all() {
+    void a_single_topic_registration_from_an_unknown_broker_is_rejected() {
         cluster.start();
 
         assertThat(register(client(), who(OLD, ADDRESS, 0), version(1), topic("T", 4))
@@ -254,7 +254,7 @@ class ForeignBrokersTest {
     }
 
     @Test
-    void the_queues_of_one_topic_can_be_changed_at_once() {
+    void a_topic_registration_changes_the_queue_config_of_a_foreign_broker_at_once() {
         cluster.start();
         registered();
         var changed = new TopicRoute(
@@ -269,7 +269,7 @@ class ForeignBrokersTest {
 
     /// A consumer that gets a route without a broker leaves its queues.
     @Test
-    void a_node_that_was_started_again_reports_no_route_before_the_brokers_are_back() {
+    void a_restarted_node_serves_no_route_until_the_foreign_brokers_have_registered_again() {
         cluster.start();
         registered();
         restart();
@@ -363,7 +363,7 @@ class ForeignBrokersTest {
     }
 
     @Test
-    void there_are_at_most_so_many_of_them_with_so_many_topics() {
+    void the_numbers_of_foreign_brokers_and_foreign_topics_are_limited() {
         cluster.start();
         registered();
         var two = new TopicConfig[] {topic("T", 1), topic("U", 1)};

@@ -66,7 +66,7 @@ class ForwardingTest {
     }
 
     @Test
-    void what_only_the_leader_knows_is_asked_of_it() {
+    void a_follower_forwards_leader_only_requests() {
         var client = follower();
         assertThat(client.sendMessage("T", "second").code()).isZero();
 
@@ -78,7 +78,7 @@ class ForwardingTest {
     }
 
     @Test
-    void a_one_way_send_is_handed_over_too() {
+    void a_one_way_send_is_forwarded_too() {
         var fields = TestClient.sendFields("T", 0, MessageProperties.NONE);
 
         follower().send(RequestCode.SEND_MESSAGE_V2, fields, TestClient.bytes("quiet"), Frame.ONE_WAY);
@@ -88,7 +88,7 @@ class ForwardingTest {
     }
 
     @Test
-    void the_leader_dies_after_it_got_the_send_and_the_client_is_closed_and_not_answered() {
+    void the_connection_is_closed_without_a_response_if_the_leader_dies_after_a_forwarded_send() {
         var client = follower();
         cluster.network.cutOneWay(N0, N1);
         int number = client.sendMessage("T", 0, "unknown", MessageProperties.NONE);
@@ -106,7 +106,7 @@ class ForwardingTest {
     }
 
     @Test
-    void the_answer_is_lost_and_the_client_is_closed_when_its_time_is_over_and_the_send_is_stored_once() {
+    void a_forwarded_send_whose_response_is_lost_is_stored_once_and_its_connection_closed() {
         var client = follower();
         cluster.network.cutOneWay(N0, N1);
         long sent = cluster.world.nanos();
@@ -123,7 +123,7 @@ class ForwardingTest {
     }
 
     @Test
-    void the_leader_hangs_with_the_send_and_the_client_is_closed_soon_after_another_leads() {
+    void a_send_forwarded_to_a_hung_leader_closes_its_connection_soon_after_the_failover() {
         var client = follower();
         cluster.network.cutOneWay(N0, N1);
         int number = client.sendMessage("T", 0, "unknown", MessageProperties.NONE);
@@ -141,7 +141,7 @@ class ForwardingTest {
     }
 
     @Test
-    void a_node_that_leaves_waits_for_the_answers_to_what_it_handed_over() {
+    void a_draining_node_waits_for_the_responses_to_its_forwarded_requests() {
         var client = follower();
         cluster.node(0).machine.disk().fsyncTakes(300_000_000, 300_000_000);
         int number = client.sendMessage("T", 0, "asked before", MessageProperties.NONE);
@@ -170,7 +170,7 @@ class ForwardingTest {
 
     /// As n2 would hand it over if it still took n1 for the leader.
     @Test
-    void what_was_handed_over_to_one_that_does_not_lead_is_not_handed_on() {
+    void a_forwarded_request_is_not_forwarded_a_second_time() {
         var frame = FrameCodec.encode(new Frame(
                 HeaderEncoding.JSON,
                 RequestCode.SEND_MESSAGE_V2,
@@ -201,7 +201,7 @@ class ForwardingTest {
 
     /// Whoever promotes may take a while: the client asks another node.
     @Test
-    void the_leader_was_changed_behind_the_back_of_who_handed_over_and_the_client_is_closed() {
+    void the_connection_is_closed_if_a_send_is_forwarded_to_a_former_leader() {
         cluster.network.preventRelaying();
         var client = follower();
         cluster.network.cutOneWay(new NodeId("n2"), N1);
@@ -217,7 +217,7 @@ class ForwardingTest {
     }
 
     @Test
-    void a_former_leader_hands_over_to_the_new_one() {
+    void a_former_leader_forwards_sends_to_the_new_leader() {
         var client = new TestClient(cluster, cluster.node(0));
         cluster.node(2).broker().promote(TestCluster.SHARD, false, _ -> {});
         cluster.until(() -> cluster.node(2).leads(0));
@@ -228,7 +228,7 @@ class ForwardingTest {
     }
 
     @Test
-    void requests_on_their_way_are_bounded_in_number_and_in_bytes() {
+    void forwarded_requests_are_bounded_in_number_and_in_bytes() {
         cluster = started(settings -> settings.with(
                 BrokerLimits.defaults().with(Limit.MAX_FORWARDED, 2).with(Limit.MAX_FORWARDED_BYTES, 10_000)));
         cluster.network.cutOneWay(N0, N1);
@@ -256,7 +256,7 @@ class ForwardingTest {
     }
 
     @Test
-    void limits_of_the_door_have_names() {
+    void invalid_forwarding_and_parking_limits_are_rejected_by_name() {
         assertThatThrownBy(() -> BrokerLimits.defaults().with(Limit.MAX_FORWARDED, 0))
                 .hasMessageContaining("max-forwarded must be");
         assertThatThrownBy(() -> BrokerLimits.defaults().with(Limit.MAX_PARKED_BYTES, 0))

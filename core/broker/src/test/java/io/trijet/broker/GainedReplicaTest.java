@@ -141,7 +141,7 @@ final class GainedReplicaTest {
     }
 
     @Test
-    void its_consumers_get_their_messages_from_the_leader() {
+    void pulls_are_served_by_the_leader_while_a_new_replica_is_indexing() {
         setReplicationFactor(cluster.node(0).broker().nodeList(), 0);
         cluster.until(() -> isIndexing(positions(node)));
 

@@ -105,7 +105,7 @@ class GroupsPerBrokerTest {
     }
 
     @Test
-    void consuming_stops_on_the_broker_that_is_asked() {
+    void pausing_a_group_applies_only_to_the_addressed_broker() {
         update("broker-b", false);
 
         assertThat(BROKERS.stream().map(this::pull))
@@ -166,7 +166,7 @@ class GroupsPerBrokerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"broker-a", "broker-c"})
-    void its_offsets_stay_there_if_they_are_not_asked_for(String broker) {
+    void a_group_deleted_without_clean_offset_keeps_its_offsets(String broker) {
         delete(broker, false);
         update(broker, true);
 
@@ -174,7 +174,7 @@ class GroupsPerBrokerTest {
     }
 
     @Test
-    void each_in_turn_removes_it_everywhere() {
+    void deleting_a_group_on_each_broker_in_turn_removes_it_everywhere() {
         for (var broker : BROKERS) delete(broker, true);
 
         assertThat(cluster.node(0).shard().subscriptionGroups()).isEmpty();

@@ -96,7 +96,7 @@ final class IndexBacklogTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    void of_two_replicas_with_the_same_log_the_one_that_can_serve_is_elected(int behind) {
+    void the_replica_that_has_indexed_its_log_wins_an_election_between_equal_logs(int behind) {
         fallBehind(behind);
 
         cluster.node(0).kill();

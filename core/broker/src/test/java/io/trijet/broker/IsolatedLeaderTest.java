@@ -36,7 +36,7 @@ final class IsolatedLeaderTest {
     }
 
     @Test
-    void it_grants_no_lock() {
+    void an_isolated_leader_grants_no_lock() {
         var lock = new QueueLockRequest("g", "c1", List.of(new MessageQueue("T", ConsumerWorld.SHARD, 0)));
 
         assertThat(askWhileIsolated(RequestCode.LOCK_BATCH_MQ, Fields.NONE, lock.encode()))
@@ -45,13 +45,13 @@ final class IsolatedLeaderTest {
     }
 
     @Test
-    void it_lists_no_transactions() {
+    void an_isolated_leader_lists_no_transactions() {
         assertThat(askWhileIsolated(RequestCode.LIST_TRANSACTIONS, Fields.of("index", "0"), Response.NO_BODY))
                 .hasValue(ResponseCode.SERVICE_NOT_AVAILABLE);
     }
 
     @Test
-    void it_confirms_no_recall() {
+    void an_isolated_leader_confirms_no_recall() {
         var sent = world.send("T", 0, "later", "TIMER_DELAY_MS\u000160000\u0002");
         var recall =
                 Fields.of("producerGroup", "p", "topic", "T", "recallHandle", TestClient.field(sent, "recallHandle"));
@@ -62,7 +62,7 @@ final class IsolatedLeaderTest {
 
     /// The consumer may have read that far at the next leader.
     @Test
-    void it_does_not_correct_an_offset_beyond_its_queue() {
+    void an_isolated_leader_does_not_correct_an_offset_beyond_its_queue() {
         var pull = ConsumerWorld.pull("g", "T", 0, 100);
 
         assertThat(askWhileIsolated(RequestCode.PULL_MESSAGE, pull, Response.NO_BODY))
@@ -71,7 +71,7 @@ final class IsolatedLeaderTest {
 
     /// An empty response would promise the group all later messages.
     @Test
-    void during_a_transfer_it_does_not_tell_a_new_group_that_there_is_nothing_to_pop() {
+    void an_isolated_leader_fails_a_waiting_pop_during_a_transfer_instead_of_returning_it_empty() {
         var pop = Fields.of(
                 "consumerGroup",
                 "new",

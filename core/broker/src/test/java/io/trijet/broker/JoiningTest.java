@@ -105,7 +105,7 @@ final class JoiningTest {
     }
 
     @Test
-    void two_nodes_that_ask_at_once_are_listed_once_each_although_messages_are_lost_and_repeated() {
+    void two_nodes_that_join_at_once_are_listed_once_each_despite_message_loss_and_duplicates() {
         start(3);
         cluster.network.quality(
                 LinkQuality.PERFECT.withLoss(0.3).withRepeat(0.3).withReorder(0.3));
@@ -122,7 +122,7 @@ final class JoiningTest {
     }
 
     @Test
-    void a_leader_that_dies_in_between_changes_nothing() {
+    void a_join_completes_although_the_leader_dies_meanwhile() {
         start(3);
         int leader = leader();
         var joining = ask(3);
@@ -134,7 +134,7 @@ final class JoiningTest {
     }
 
     @Test
-    void beside_a_single_node_two_are_taken_together_and_one_says_what_it_waits_for() {
+    void a_node_that_joins_a_single_node_waits_for_a_third_and_both_join_in_one_step() {
         start(1);
         var first = ask(1);
         cluster.until(() -> first.waitsFor().isPresent());
@@ -149,7 +149,7 @@ final class JoiningTest {
     }
 
     @Test
-    void nobody_answers_while_the_members_do_not_run() {
+    void a_joining_node_reports_that_no_member_responds_and_joins_once_they_run() {
         var joining = ask(3);
         cluster.until(() -> joining.waitsFor().orElse("").contains("none of [n0, n1, n2] responds"));
         start(3);
@@ -158,7 +158,7 @@ final class JoiningTest {
     }
 
     @Test
-    void a_node_that_an_operator_removed_is_notified() {
+    void a_removed_node_is_told_how_an_operator_can_add_it_again() {
         start(3);
         var first = ask(3);
         cluster.until(() -> voters(0).contains("n3"));
@@ -178,7 +178,7 @@ final class JoiningTest {
     }
 
     @Test
-    void a_node_that_asks_with_too_small_a_disk_is_notified_and_not_taken() {
+    void a_joining_node_with_too_small_a_disk_is_rejected_with_the_reason() {
         startWithTwoMegabytes();
         var small = start(3, Optional.of(address(3)), 2_000_000);
         cluster.pass(Duration.ofSeconds(5));
@@ -219,7 +219,7 @@ final class JoiningTest {
     }
 
     @Test
-    void a_node_that_has_stopped_asking_is_not_taken_in() {
+    void a_node_that_cancelled_its_join_is_not_added() {
         var joining = ask(3);
         cluster.pass(Duration.ofSeconds(2));
 

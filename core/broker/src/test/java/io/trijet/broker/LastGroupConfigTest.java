@@ -48,7 +48,7 @@ final class LastGroupConfigTest {
     }
 
     @Test
-    void without_pops_the_group_is_gone() {
+    void deleting_the_last_config_of_a_group_without_pops_removes_the_group() {
         delete("broker-b");
         assertThat(cluster.node(0).shard().subscriptionGroups()).isEmpty();
     }

@@ -40,14 +40,14 @@ final class LeaderClockTest {
     }
 
     @Test
-    void it_dates_no_message_by_that_clock() {
+    void a_leader_with_a_wrong_clock_does_not_use_it_for_store_timestamps() {
         elect();
         areClocksLost = false;
         assertDatedCorrectly();
     }
 
     @Test
-    void it_waits_for_members_that_answer_after_a_second() {
+    void a_new_leader_waits_for_clock_reports_that_are_a_second_late() {
         elect();
         cluster.pass(Duration.ofSeconds(1));
 
@@ -57,7 +57,7 @@ final class LeaderClockTest {
     }
 
     @Test
-    void it_waits_for_a_third_clock_if_the_second_contradicts_its_own() {
+    void a_new_leader_waits_for_a_third_clock_if_the_second_contradicts_its_own() {
         areClocksLost = false;
         elect(cluster.nodes.subList(0, 2));
         cluster.pass(Duration.ofSeconds(1));
@@ -68,7 +68,7 @@ final class LeaderClockTest {
     }
 
     @Test
-    void it_serves_all_the_same_if_the_third_member_stays_down() {
+    void a_new_leader_serves_despite_a_clock_conflict_if_the_third_member_stays_down() {
         areClocksLost = false;
         elect(cluster.nodes.subList(0, 2));
 
@@ -83,7 +83,7 @@ final class LeaderClockTest {
 
     /// As among nodes of version 0.1.0.
     @Test
-    void it_serves_all_the_same_if_nobody_reports() {
+    void a_new_leader_eventually_serves_if_no_member_reports_its_clock() {
         elect();
         assertThat(wrong.view().serving()).isFalse();
         sendOne();

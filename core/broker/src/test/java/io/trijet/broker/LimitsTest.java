@@ -39,7 +39,7 @@ class LimitsTest {
             settings -> settings.with(new AutoCreation(true, true, 1)).with(limits(3, 4, 2, Duration.ofMillis(2500))));
 
     @Test
-    void no_more_topics_are_created_than_the_limit_says_by_whomever() {
+    void max_topics_limits_both_automatic_and_explicit_creation() {
         var client = started();
         for (int i = 0; i < 2; i++)
             assertThat(create(client, "T" + i, 1).code()).isZero();
@@ -72,7 +72,7 @@ class LimitsTest {
     }
 
     @Test
-    void a_topic_has_at_most_as_many_queues_as_the_limit_says() {
+    void a_topic_with_more_queues_than_the_limit_is_rejected() {
         var client = started();
 
         assertThat(create(client, "T", 4).code()).isZero();
@@ -80,7 +80,7 @@ class LimitsTest {
     }
 
     @Test
-    void no_more_key_values_are_kept_than_the_limit_says() {
+    void a_key_value_beyond_max_key_values_is_rejected() {
         var client = started();
         for (int i = 0; i < 2; i++) assertThat(put(client, "k" + i).code()).isZero();
 
@@ -89,7 +89,7 @@ class LimitsTest {
     }
 
     @Test
-    void a_key_value_is_as_long_as_its_limits_and_no_longer() {
+    void keys_and_values_are_limited_in_length() {
         var client = started();
         var key = "k".repeat(255);
 
@@ -127,7 +127,7 @@ class LimitsTest {
     }
 
     @Test
-    void no_more_half_messages_are_taken_than_may_be_undecided() {
+    void a_half_message_beyond_max_pending_transactions_is_rejected_as_busy() {
         var limits = BrokerLimits.defaults().with(Limit.MAX_PENDING_TRANSACTIONS, 2);
         var few = new TestCluster(ReplicationMode.SINGLE, 1, settings -> settings.with(limits));
         few.start();
@@ -210,7 +210,7 @@ class LimitsTest {
     }
 
     @Test
-    void a_change_that_no_record_holds_is_rejected_and_the_node_goes_on() {
+    void a_change_too_large_for_one_record_is_rejected_and_the_node_keeps_serving() {
         var roomy = new TestCluster(ReplicationMode.SINGLE, 1);
         roomy.start();
         var client = new TestClient(roomy, roomy.node(0));
@@ -239,7 +239,7 @@ class LimitsTest {
 
     @ParameterizedTest
     @CsvSource({"1, true", "3600000, true", "3600001, false", "0, false"})
-    void retention_looks_at_least_once_an_hour(long millis, boolean valid) {
+    void the_retention_interval_is_at_most_an_hour(long millis, boolean valid) {
         var limits = BrokerLimits.defaults();
         var interval = Duration.ofMillis(millis);
         if (valid) {
@@ -253,7 +253,7 @@ class LimitsTest {
     }
 
     @Test
-    void a_node_must_be_one_of_its_cluster_and_single_has_one() {
+    void the_member_list_must_contain_the_node_and_fit_the_mode() {
         assertThatThrownBy(() -> config(ReplicationMode.SYNC, "n7", 2)).hasMessageContaining("n7 is not one of");
         assertThatThrownBy(() -> config(ReplicationMode.SINGLE, "n0", 2))
                 .hasMessageContaining("SINGLE allows one member");

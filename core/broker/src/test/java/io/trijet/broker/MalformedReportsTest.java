@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class MalformedReportsTest {
     @ParameterizedTest
     @ValueSource(strings = {"cluster disks", "cluster memory", "cluster retention"})
-    void it_is_counted_and_the_node_keeps_serving(String channel) {
+    void a_malformed_report_is_counted_and_the_node_keeps_serving(String channel) {
         var world = ConsumerWorld.of(ReplicationMode.SYNC, 2);
         var sender = world.node(1);
 

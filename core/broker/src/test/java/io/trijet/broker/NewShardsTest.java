@@ -124,7 +124,7 @@ final class NewShardsTest {
     }
 
     @Test
-    void it_takes_messages_once_every_node_has_it_and_consumers_know_it() {
+    void a_new_shard_becomes_readable_first_and_writable_a_minute_later() {
         assertThat(rejection(NEW)).isEmpty();
         cluster.until(() -> has(0, Stage.READABLE) && has(1, Stage.READABLE));
         assertThat(permissions(0, "plain")).containsEntry(NEW, 4);
@@ -144,7 +144,7 @@ final class NewShardsTest {
     }
 
     @Test
-    void producers_get_it_after_two_route_refreshes() {
+    void a_new_shard_becomes_writable_after_two_route_refreshes() {
         cluster = clusterWith(
                 settings -> settings.with(settings.limits().with(Limit.ROUTE_REFRESH, Duration.ofSeconds(3))));
         start();
@@ -158,7 +158,7 @@ final class NewShardsTest {
     }
 
     @Test
-    void one_that_comes_while_another_waits_is_known_to_consumers_at_once_and_for_a_minute() {
+    void a_second_new_shard_is_readable_at_once_and_writable_only_after_its_own_minute() {
         assertThat(rejection(NEW)).isEmpty();
         cluster.pass(Duration.ofSeconds(30));
         assertThat(rejection("broker-e")).isEmpty();
@@ -171,7 +171,7 @@ final class NewShardsTest {
     }
 
     @Test
-    void a_topic_that_is_changed_while_it_opens_stays_on_it() {
+    void a_topic_edited_while_a_shard_opens_stays_on_that_shard() {
         // Slow commits, so that several edits arrive while the opening is logged but not committed.
         long fsyncNanos = Duration.ofMillis(20).toNanos();
         for (var node : cluster.nodes) node.machine.disk().fsyncTakes(fsyncNanos, fsyncNanos);
@@ -191,7 +191,7 @@ final class NewShardsTest {
     }
 
     @Test
-    void a_name_that_cannot_be_is_rejected_with_the_reason() {
+    void a_duplicate_or_invalid_broker_name_is_rejected_with_the_reason() {
         assertThat(rejection("broker-b").orElseThrow()).contains("broker name broker-b already exists");
         assertThat(rejection("broker=d").orElseThrow()).contains("other than space, comma and =");
         assertThat(rejection(NEW)).isEmpty();
@@ -209,7 +209,7 @@ final class NewShardsTest {
 
     /// Else clients of that node would forget the queues there.
     @Test
-    void a_node_that_was_away_meanwhile_reports_no_routes_until_it_has_opened_it() {
+    void a_node_that_missed_a_new_shard_serves_no_routes_until_it_has_opened_it() {
         var away = cluster.node(2);
         away.kill();
         cluster.pass(Duration.ofSeconds(5));
@@ -247,7 +247,7 @@ final class NewShardsTest {
     }
 
     @Test
-    void a_node_whose_disk_fails_to_open_it_says_so_and_goes_on_and_clients_wait_for_it() {
+    void a_node_that_cannot_open_a_new_shard_warns_and_the_shard_stays_out_of_routes() {
         var failing = cluster.node(2);
         failing.opensNewShards = false;
         restart(2);
@@ -284,7 +284,7 @@ final class NewShardsTest {
     }
 
     @Test
-    void it_opens_after_all_disks_were_full_before_its_first_election() {
+    void a_new_shard_opens_after_all_disks_were_full_before_its_first_election() {
         assertThat(rejection(NEW)).isEmpty();
         cluster.until(() -> cluster.nodes.stream()
                 .allMatch(node -> node.broker().nodeList().added().stream()
@@ -302,7 +302,7 @@ final class NewShardsTest {
     }
 
     @Test
-    void a_group_whose_settings_differ_by_broker_name_gets_those_of_the_first_on_it() {
+    void a_new_shard_takes_a_groups_settings_from_the_first_broker_name() {
         for (int shard = 0; shard < 3; shard++) {
             var group = TestClient.bytes("{\"groupName\":\"g\",\"retryMaxTimes\":" + (5 + shard) + "}");
             new TestClient(cluster, cluster.node(0), shard)
@@ -361,7 +361,7 @@ final class NewShardsTest {
     }
 
     @Test
-    void a_paused_group_is_paused_on_it_despite_a_heartbeat() {
+    void a_paused_group_stays_paused_on_a_new_shard_despite_a_heartbeat() {
         createPausedGroup();
         whileComing(this::autoCreateGroup);
         assertThat(mayConsume(3)).isFalse();
@@ -377,7 +377,7 @@ final class NewShardsTest {
     }
 
     @Test
-    void a_topic_or_group_that_is_deleted_on_each_open_broker_name_does_not_come_back_with_it() {
+    void a_topic_or_group_deleted_on_every_open_broker_name_does_not_appear_on_a_new_shard() {
         autoCreateGroup();
         whileComing(() -> {
             for (int shard = 0; shard < 3; shard++) {

@@ -91,7 +91,7 @@ final class OneAddressTest {
     }
 
     @Test
-    void routes_name_it_alone_whoever_leads() {
+    void routes_contain_only_the_public_address_whichever_node_leads() {
         var expected = List.of("{0=mq.example.com:30001}", "{0=mq.example.com:30101}", "{0=mq.example.com:30201}");
         assertThat(addresses(2)).isEqualTo(expected);
 
@@ -127,7 +127,7 @@ final class OneAddressTest {
     }
 
     @Test
-    void our_tools_can_still_ask_for_the_nodes() {
+    void our_tools_can_still_request_the_node_addresses() {
         var info = client(0, 0).ask(RequestCode.GET_BROKER_CLUSTER_INFO, Fields.of("trijetNodes", "true"));
 
         assertThat(ClusterInfo.fromJson(Json.read(info.body()))
@@ -139,7 +139,7 @@ final class OneAddressTest {
     }
 
     @Test
-    void message_ids_name_it() {
+    void message_ids_contain_the_public_address() {
         var sent = client(2, 1).sendMessage("T", "body");
 
         assertThat(MessageId.parse(TestClient.field(sent, "msgId")).storeHost())
@@ -147,7 +147,7 @@ final class OneAddressTest {
     }
 
     @Test
-    void a_client_of_a_follower_is_moved_by_a_heartbeat_and_never_by_a_send() {
+    void a_client_of_a_follower_is_redirected_on_a_heartbeat_and_never_on_a_send() {
         var atFollower = producer(1, 0);
         var atLeader = producer(0, 0);
         cluster.pass(Duration.ofSeconds(29));
@@ -159,7 +159,7 @@ final class OneAddressTest {
     }
 
     @Test
-    void a_node_that_will_stop_moves_its_clients_without_storing_their_request_and_then_needs_not_wait() {
+    void a_stopping_node_redirects_its_clients_without_storing_their_sends_and_then_stops_early() {
         var client = producer(0, 0);
         stepDown(0);
         assertThat(steppedDown).isEmpty();
@@ -174,7 +174,7 @@ final class OneAddressTest {
 
     /// The client ignores the end of a connection that it has left, so such a pull would outlast this node.
     @Test
-    void no_pull_waits_on_a_connection_that_its_client_has_left() {
+    void a_long_poll_ends_when_its_client_is_redirected() {
         var client = producer(1, 0);
         client.ask(
                 RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP,
@@ -197,14 +197,14 @@ final class OneAddressTest {
 
     /// A second such answer would fail the request.
     @Test
-    void who_comes_back_at_once_is_served() {
+    void a_client_that_reconnects_to_a_stopping_node_is_served() {
         stepDown(0);
 
         assertThat(producer(0, 0).sendMessage("T", "back").code()).isZero();
     }
 
     @Test
-    void tools_and_older_clients_are_not_moved() {
+    void tools_and_older_clients_are_not_redirected() {
         var tool = client(0, 0);
         var old = client(0, 0);
         old.version = 475;
@@ -216,7 +216,7 @@ final class OneAddressTest {
     }
 
     @Test
-    void a_connection_that_was_left_is_closed_in_the_end_but_not_one_that_is_still_used() {
+    void a_redirected_connection_is_closed_when_idle_but_not_while_it_is_used() {
         var left = producer(1, 0);
         var stayed = producer(2, 0);
         cluster.pass(Duration.ofSeconds(21));

@@ -53,7 +53,7 @@ class OperatorRequestsTest {
     }
 
     @Test
-    void each_member_answers_for_itself_whoever_is_asked() {
+    void a_request_for_one_member_is_served_by_that_member_through_any_node() {
         for (int asker = 0; asker < 3; asker++) {
             assertThat(runtimeInfo(asker, 0).orElseThrow()).containsEntry("brokerActive", "true");
             assertThat(runtimeInfo(asker, 1).orElseThrow()).containsEntry("brokerActive", "false");
@@ -61,7 +61,7 @@ class OperatorRequestsTest {
     }
 
     @Test
-    void nobody_answers_for_a_member_that_is_away() {
+    void a_request_for_a_member_that_is_down_has_no_result() {
         cluster.node(0).kill();
         cluster.pass(Duration.ofSeconds(1));
         cluster.node(1).broker().promote(TestCluster.SHARD, true, _ -> {});
@@ -106,7 +106,7 @@ class OperatorRequestsTest {
     }
 
     @Test
-    void a_search_by_time_that_meets_a_damaged_message_shows_more_and_not_less() {
+    void a_search_by_time_that_meets_a_damaged_message_returns_all_intact_candidates() {
         cluster.node(0).kill();
         cluster.node(2).kill();
         cluster.node(1).rot("message 2");

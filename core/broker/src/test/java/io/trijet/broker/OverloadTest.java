@@ -108,7 +108,7 @@ final class OverloadTest {
     }
 
     @Test
-    void a_window_opens_again_when_the_leader_dies() {
+    void a_throttled_connection_is_released_when_the_leader_dies() {
         var flood = connect(1);
         offer(flood, 1, 0);
 

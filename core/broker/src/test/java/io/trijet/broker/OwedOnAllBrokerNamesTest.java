@@ -58,7 +58,7 @@ final class OwedOnAllBrokerNamesTest {
     }
 
     @Test
-    void messages_that_expire_on_a_broker_name_added_in_its_absence_are_counted() {
+    void expired_messages_are_counted_for_an_absent_group_on_a_newly_added_broker_name() {
         aging.addBrokerName();
         aging.setQueues(NEW, 2);
         aging.overflow(NEW, 0);
@@ -69,7 +69,7 @@ final class OwedOnAllBrokerNamesTest {
     }
 
     @Test
-    void a_removal_drops_what_its_preview_says_once_and_nothing_comes_back() {
+    void removing_a_topic_from_a_group_drops_the_previewed_messages_once() {
         for (var broker : List.of(A, B)) {
             aging.overflow(broker, 0);
             long owed = owed(broker);
@@ -89,7 +89,7 @@ final class OwedOnAllBrokerNamesTest {
     }
 
     @Test
-    void another_broker_name_keeps_its_offsets_until_the_first_has_removed_the_start() {
+    void removing_a_topic_from_a_group_on_a_later_broker_name_waits_for_the_first_broker_name() {
         assertThat(remove(B, false).code()).isEqualTo(ResponseCode.SERVICE_NOT_AVAILABLE);
         assertThat(TestClient.field(remove(B, true), RemovalRequest.FOUND)).isEqualTo("true");
     }

@@ -59,7 +59,7 @@ final class OwnRemovalTest {
     }
 
     @Test
-    void it_says_that_its_removal_is_done() {
+    void a_node_that_requests_its_own_removal_reports_success() {
         var next = withoutN3();
 
         assertThat(answer(ask(3, next))).isEmpty();
@@ -68,7 +68,7 @@ final class OwnRemovalTest {
     }
 
     @Test
-    void it_does_not_take_another_change_that_removed_it_for_its_own() {
+    void a_removed_node_does_not_mistake_another_nodes_change_for_its_own() {
         var others = withoutN3();
         var own = others.withRacks(Map.of(new NodeId("n1"), "elsewhere"));
         cluster.network.cutOneWay(LEAVING, new NodeId("n0"));

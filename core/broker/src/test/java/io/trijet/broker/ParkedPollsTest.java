@@ -75,7 +75,7 @@ final class ParkedPollsTest {
     }
 
     @Test
-    void a_further_pop_closes_its_connection_but_a_send_waits() {
+    void at_the_limit_of_parked_polls_a_pop_closes_its_connection_but_a_send_waits() {
         pop();
         var producer = new TestClient(cluster, node);
         int send = producer.sendMessage("T", 0, "second", MessageProperties.NONE);
@@ -88,14 +88,14 @@ final class ParkedPollsTest {
     }
 
     @Test
-    void they_count_in_the_share_for_polls() {
+    void parked_polls_count_in_the_memory_share_for_polls() {
         assertThat(memory.usedBytes(MemoryShare.POLLS)).isGreaterThan(500L * MAX_PARKED);
         promote();
         assertThat(memory.usedBytes(MemoryShare.POLLS)).isZero();
     }
 
     @Test
-    void the_new_leader_yields_while_it_serves_them() {
+    void a_new_leader_serves_parked_polls_in_several_steps() {
         promote();
         assertThat(consumers.firstPassCount).isBetween(1, MAX_PARKED / 2);
     }

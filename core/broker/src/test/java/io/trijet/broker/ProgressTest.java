@@ -47,7 +47,7 @@ final class ProgressTest {
 
     @ParameterizedTest
     @ValueSource(ints = {RequestCode.QUERY_CONSUMER_OFFSET, RequestCode.GET_CONSUME_STATS})
-    void progress_is_reported_when_it_is_safe_and_not_before(int request) {
+    void an_offset_query_waits_until_the_committed_offset_is_replicated(int request) {
         var client = client(UnaryOperator.identity());
         assertThat(client.ask(RequestCode.UPDATE_CONSUMER_OFFSET, PROGRESS).code())
                 .isZero();
@@ -61,7 +61,7 @@ final class ProgressTest {
     }
 
     @Test
-    void no_more_questions_wait_than_the_limit_says() {
+    void an_offset_query_is_busy_at_the_limit_of_unacknowledged_appends() {
         var limits = BrokerLimits.defaults().with(Limit.MAX_UNACKNOWLEDGED_COUNT, MAX_WAITING);
         var client = client(settings -> settings.with(limits));
         int last = 0;

@@ -203,7 +203,7 @@ final class PushPermissionsTest {
     }
 
     @Test
-    void a_node_that_names_no_users_gets_uncounted_checks_and_decides_itself() {
+    void a_node_that_reports_no_users_routes_checks_itself_and_they_are_not_counted() {
         omitsUsers = true;
         var other = member(2, OTHER);
         var owner = member(2, OWNER);

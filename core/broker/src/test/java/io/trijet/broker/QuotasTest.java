@@ -149,7 +149,7 @@ final class QuotasTest {
     }
 
     @Test
-    void a_producer_that_waits_for_its_answers_sends_as_fast_as_it_may() {
+    void a_synchronous_producer_is_slowed_to_its_quota_without_rejections() {
         set(ANN, Map.of(QuotaKind.MESSAGES_IN.key(), "100/s"));
         var ann = new Producer("ann", 10);
         for (int millis = 0; millis < 10_000; millis++) {
@@ -201,7 +201,7 @@ final class QuotasTest {
     }
 
     @Test
-    void who_does_not_wait_is_rejected_with_the_quotas_name_and_counted() {
+    void sends_far_above_the_quota_are_rejected_with_its_name_and_counted() {
         set("user:*", Map.of(QuotaKind.MESSAGES_IN.key(), "10/s"));
         set("user:bob", Map.of(QuotaKind.MESSAGES_IN.key(), "unlimited"));
         var ann = new Producer("ann", 10);
@@ -229,7 +229,7 @@ final class QuotasTest {
     }
 
     @Test
-    void a_quota_that_is_removed_holds_nobody_back_any_longer() {
+    void removing_a_quota_releases_throttled_requests() {
         set(ANN, Map.of(QuotaKind.MESSAGES_IN.key(), "1/s"));
         var ann = new Producer("ann", 10);
         ann.post(world.leader());
@@ -261,7 +261,7 @@ final class QuotasTest {
     }
 
     @Test
-    void a_node_that_stops_answers_what_it_held_back() {
+    void a_draining_node_completes_its_throttled_requests() {
         set(ANN, Map.of(QuotaKind.MESSAGES_IN.key(), "1/s"));
         var ann = new Producer("ann", 10);
         var node = world.leader();
@@ -368,7 +368,7 @@ final class QuotasTest {
     }
 
     @Test
-    void who_asks_in_a_loop_and_gets_nothing_is_slowed_down_too() {
+    void empty_pulls_in_a_loop_are_throttled_too() {
         set("topic:*", Map.of(QuotaKind.MESSAGES_OUT.key(), "10/s"));
         var consumer = world.connect();
         world.heartbeat(world.leader(), consumer, "c1", "g", TOPIC, "*");
@@ -402,7 +402,7 @@ final class QuotasTest {
     }
 
     @Test
-    void one_connection_of_many_users_counts_for_none_once_it_is_closed() {
+    void a_closed_connection_no_longer_counts_for_any_of_its_users() {
         set("user:*", Map.of(QuotaKind.CONNECTIONS.key(), "1"));
         var line = world.connect();
         assertThat(sendAs("ann", line)).isZero();

@@ -36,7 +36,7 @@ class ReplicatedBrokerTest {
     private TestCluster cluster = new TestCluster(ReplicationMode.SYNC, 3);
 
     @Test
-    void what_is_acknowledged_is_found_on_a_follower_with_the_same_indexes_and_state() {
+    void a_follower_has_the_acknowledged_messages_and_the_same_indexes_and_state() {
         var client = started();
         var id = TestClient.field(client.sendMessage("T", "hello"), "msgId");
 
@@ -51,7 +51,7 @@ class ReplicatedBrokerTest {
     }
 
     @Test
-    void a_follower_hands_sends_over_to_the_leader() {
+    void a_follower_forwards_sends_to_the_leader() {
         var leader = started();
         var follower = new TestClient(cluster, cluster.node(1));
 
@@ -77,7 +77,7 @@ class ReplicatedBrokerTest {
     }
 
     @Test
-    void a_node_that_cannot_receive_from_the_leader_routes_clients_to_it_as_long_as_another_node_receives_from_it() {
+    void a_node_cut_off_from_the_leader_keeps_it_in_routes_while_another_node_reaches_it() {
         started().sendMessage("T", "hello");
         settle(1);
         var client = new TestClient(cluster, cluster.node(1));
@@ -93,7 +93,7 @@ class ReplicatedBrokerTest {
     }
 
     @Test
-    void routes_name_the_leader_as_0_on_every_node_and_leave_out_who_is_down() {
+    void routes_on_every_node_give_the_leader_id_0_and_omit_nodes_that_are_down() {
         var client = started();
         client.sendMessage("T", "hello");
         settle(1);
@@ -108,7 +108,7 @@ class ReplicatedBrokerTest {
     }
 
     @Test
-    void without_a_replica_a_send_is_stored_reported_at_once_and_safe_when_a_replica_is_back() {
+    void without_a_slave_a_send_is_stored_reported_as_slave_not_available_and_committed_later() {
         var client = started();
         client.sendMessage("T", "before");
         cluster.node(1).kill();
@@ -135,7 +135,7 @@ class ReplicatedBrokerTest {
     }
 
     @Test
-    void a_replica_that_does_not_confirm_in_time_is_reported_as_its_timeout() {
+    void a_send_that_no_replica_confirms_in_time_gets_a_slave_timeout_status() {
         var client = started();
         client.sendMessage("T", "before");
         cluster.network.cutOneWay(new NodeId("n1"), new NodeId("n0"));
@@ -151,7 +151,7 @@ class ReplicatedBrokerTest {
     }
 
     @Test
-    void a_record_that_rots_on_the_leader_is_waited_for_repaired_and_then_served() {
+    void a_corrupt_record_on_the_leader_is_served_again_after_its_repair() {
         var client = started();
         client.sendMessage("T", "before");
         var id = TestClient.field(client.sendMessage("T", "DAMAGE-ME"), "msgId");
@@ -170,7 +170,7 @@ class ReplicatedBrokerTest {
     }
 
     @Test
-    void a_node_that_starts_with_damage_it_has_not_indexed_waits_and_does_not_end() {
+    void a_node_that_starts_with_damage_in_its_unindexed_log_repairs_it_and_serves() {
         var client = started();
         client.sendMessage("T", "before");
         client.sendMessage("T", "DAMAGE-ME");
@@ -192,7 +192,7 @@ class ReplicatedBrokerTest {
     }
 
     @Test
-    void what_a_follower_has_and_never_known_to_be_safe_is_reported_to_tools_only_while_nobody_leads() {
+    void a_follower_lists_its_uncommitted_messages_only_while_there_is_no_leader() {
         var client = started();
         client.sendMessage("T", "served");
         settle(1, 2);
@@ -233,7 +233,7 @@ class ReplicatedBrokerTest {
     }
 
     @Test
-    void when_the_leader_dies_what_waits_is_not_answered_and_what_was_acknowledged_is_on_the_next() {
+    void a_leader_crash_leaves_pending_sends_without_a_response_and_keeps_acknowledged_ones() {
         var client = started();
         var ids = new ArrayList<String>();
         for (int i = 0; i < 10; i++) ids.add(TestClient.field(client.sendMessage("T", "m" + i), "msgId"));
@@ -279,7 +279,7 @@ class ReplicatedBrokerTest {
     }
 
     @Test
-    void leadership_handed_over_closes_connections_that_wait_and_the_old_leader_follows_with_the_same_state() {
+    void after_a_planned_promotion_the_old_leader_follows_with_the_same_state() {
         var client = started();
         for (int i = 0; i < 10; i++) client.sendMessage("T" + i, "m" + i);
 
@@ -300,7 +300,7 @@ class ReplicatedBrokerTest {
     }
 
     @Test
-    void a_replica_that_comes_when_the_log_was_cut_begins_from_a_checkpoint_with_the_same_state() {
+    void a_replica_that_returns_after_retention_gets_a_snapshot_with_the_same_state() {
         cluster = new TestCluster(ReplicationMode.ASYNC, 2, ReplicatedBrokerTest::keepingLittle);
         // Nothing is deleted while a node's retention has never been known.
         cluster.start();
@@ -354,7 +354,7 @@ class ReplicatedBrokerTest {
 
     /// Found by the simulator: nobody has the record any more, and the record that says so comes after it.
     @Test
-    void a_replica_whose_log_rotted_below_what_the_leader_keeps_gives_it_up_and_is_sent_the_state() {
+    void a_replica_with_damage_below_the_leaders_log_start_abandons_the_range_and_catches_up() {
         cluster = new TestCluster(ReplicationMode.SYNC, 3, ReplicatedBrokerTest::keepingLittle);
         var client = started();
         var leader = cluster.node(0);
@@ -386,7 +386,7 @@ class ReplicatedBrokerTest {
 
     /// The record that the log would begin with is damaged: retention needs what it says of the one before.
     @Test
-    void a_record_that_rots_where_the_log_would_begin_delays_retention_and_does_not_end_the_node() {
+    void a_corrupt_record_at_the_new_log_start_is_repaired_and_retention_continues() {
         cluster = new TestCluster(ReplicationMode.SYNC, 2, ReplicatedBrokerTest::keepingLittle);
         var client = started();
         var follower = cluster.node(1);
@@ -477,7 +477,7 @@ class ReplicatedBrokerTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void a_replica_that_gives_up_a_rotted_range_needs_no_snapshot(boolean isKept) {
+    void a_replica_that_abandons_a_corrupt_range_needs_no_snapshot(boolean isKept) {
         cluster = new TestCluster(
                 ReplicationMode.SYNC,
                 3,

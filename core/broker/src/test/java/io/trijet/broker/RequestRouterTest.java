@@ -77,7 +77,7 @@ class RequestRouterTest {
     }
 
     @Test
-    void a_send_goes_to_the_group_it_names_from_whichever_node() {
+    void a_send_through_any_node_is_stored_on_the_broker_name_that_it_names() {
         for (int node = 0; node < 3; node++) {
             for (int shard = 0; shard < 3; shard++) {
                 var answer = send(client(node), "T", NAMES.get(shard), "from " + node);
@@ -93,7 +93,7 @@ class RequestRouterTest {
     /// Clients before RocketMQ 5 name none, and an asynchronous sender that tries again elsewhere names the one
     /// that it tried first.
     @Test
-    void a_send_goes_to_the_group_whose_address_it_came_to_whatever_it_names() {
+    void the_port_of_a_shard_overrides_the_broker_name_in_a_send() {
         for (int shard = 1; shard < 3; shard++) {
             assertThat(groupOf(client(0, shard).sendMessage("T", "m"))).isEqualTo(shard);
             assertThat(groupOf(send(client(0, shard), "T", "broker-a", "m"))).isEqualTo(shard);
@@ -104,7 +104,7 @@ class RequestRouterTest {
     }
 
     @Test
-    void a_topic_that_a_send_to_another_group_needs_is_made_by_the_first_and_left_as_it_is() {
+    void a_topic_created_by_a_send_to_another_shard_is_stored_in_the_first_shard() {
         send(client(1), "T", "broker-b", "m");
         cluster.pass(Duration.ofSeconds(1));
 
@@ -129,7 +129,7 @@ class RequestRouterTest {
     }
 
     @Test
-    void a_topic_that_cannot_be_made_is_rejected_and_nothing_is_stored() {
+    void a_send_is_rejected_and_not_stored_if_its_topic_cannot_be_created() {
         cluster.node(0).kill();
         cluster.pass(Duration.ofSeconds(2));
         var client = client(1);
@@ -142,7 +142,7 @@ class RequestRouterTest {
     }
 
     @Test
-    void routes_and_the_cluster_list_every_group_with_equal_queues() {
+    void routes_and_cluster_info_list_every_broker_name_with_equal_queues() {
         send(client(0), "T", "broker-a", "m");
         cluster.pass(Duration.ofSeconds(1));
         for (int node = 0; node < 3; node++) {
@@ -164,7 +164,7 @@ class RequestRouterTest {
     }
 
     @Test
-    void a_group_whose_leader_died_has_no_id_0_and_keeps_its_queues() {
+    void a_broker_name_whose_leader_died_has_no_id_0_and_keeps_its_queues() {
         send(client(0), "T", "broker-a", "m");
         cluster.node(1).kill();
         cluster.pass(Duration.ofSeconds(2));
@@ -177,7 +177,7 @@ class RequestRouterTest {
     }
 
     @Test
-    void questions_are_answered_for_the_broker_that_is_asked() {
+    void queries_return_the_data_of_the_addressed_broker_name() {
         for (var name : NAMES) send(client(0), "T", name, "m");
         cluster.pass(Duration.ofSeconds(1));
 
@@ -270,7 +270,7 @@ class RequestRouterTest {
     }
 
     @Test
-    void offsets_are_kept_by_each_group_and_go_with_the_topic() {
+    void offsets_are_stored_per_broker_name_and_deleted_with_the_topic() {
         send(client(0), "T", "broker-c", "m");
         consumer(0);
         var client = client(1);

@@ -89,7 +89,7 @@ final class RolesTest {
     }
 
     @Test
-    void a_user_may_do_what_a_role_may_until_it_leaves_it() {
+    void a_user_has_the_permissions_of_a_role_until_the_role_is_removed() {
         assertThat(put(cluster, "Role:developers", "Topic:dev-*", "Allow").code())
                 .isZero();
         assertThat(sends("dev-a")).containsExactly(ResponseCode.NO_PERMISSION);
@@ -174,7 +174,7 @@ final class RolesTest {
     }
 
     @Test
-    void of_two_roles_that_disagree_about_one_resource_the_denial_counts() {
+    void a_deny_in_one_role_overrides_an_allow_in_another() {
         put(cluster, "Role:one", "Topic:dev-*", "Allow");
         put(cluster, "Role:two", "Topic:dev-*", "Deny");
         assertThat(give("one,two").code()).isZero();
@@ -182,7 +182,7 @@ final class RolesTest {
     }
 
     @Test
-    void tools_of_rocketmq_see_what_a_user_may_by_its_roles() {
+    void rocketmq_tools_see_the_policies_that_a_user_has_through_roles() {
         put(cluster, "Role:developers", "Topic:dev-*", "Allow");
         give("developers");
         var reported = ask(cluster, ADMIN, RequestCode.AUTH_GET_ACL, Fields.of("subject", "User:ann"));
@@ -191,7 +191,7 @@ final class RolesTest {
     }
 
     @Test
-    void what_cannot_be_is_rejected_with_the_reason() {
+    void invalid_or_unauthorized_role_changes_are_rejected() {
         assertThat(give("developers").remark()).contains("role developers does not exist");
         assertThat(put(cluster, "Role:a,b", "Topic:dev-*", "Allow").remark()).contains("printable ASCII characters");
         var others = ask(
@@ -203,7 +203,7 @@ final class RolesTest {
     }
 
     @Test
-    void a_cluster_whose_upgrade_is_not_finished_has_none() {
+    void roles_are_rejected_until_the_upgrade_is_finished() {
         var older = start(FeatureLevel.ROLES - 1);
         assertThat(put(older, "Role:developers", "Topic:dev-*", "Allow").remark())
                 .contains("upgrade");

@@ -149,7 +149,7 @@ final class SecretRotationTest {
     }
 
     @Test
-    void the_former_secret_ends_when_its_time_is_over_also_if_all_nodes_died_meanwhile() {
+    void the_former_secret_expires_on_time_despite_a_restart_of_all_nodes() {
         assertDone(rotate(NEW));
         assertServed(FORMER);
         assertServed(NEW);
@@ -164,7 +164,7 @@ final class SecretRotationTest {
     }
 
     @Test
-    void every_node_reports_which_secret_clients_of_any_node_used_last() {
+    void the_last_use_of_each_secret_is_tracked_across_nodes() {
         assertDone(rotate(NEW));
         cluster.pass(Duration.ofSeconds(2));
         var before = account().rotation().orElseThrow();
@@ -186,7 +186,7 @@ final class SecretRotationTest {
     }
 
     @Test
-    void who_repeats_a_rotation_changes_nothing_and_a_third_secret_waits_for_the_end_of_the_first() {
+    void a_repeated_rotation_is_idempotent_and_a_third_secret_is_rejected_until_it_is_finished() {
         assertDone(rotate(NEW));
         assertDone(rotate(NEW));
         var third = new Credentials("team", "third-secret");
@@ -202,7 +202,7 @@ final class SecretRotationTest {
 
     /// As `mqadmin updateUser` does.
     @Test
-    void a_password_that_is_set_is_the_only_one() {
+    void setting_a_password_ends_the_rotation_and_rejects_the_former_secret() {
         assertDone(rotate(NEW));
         var disabled = new UserInfo("team", Optional.empty(), Optional.empty(), Optional.of(true));
         var admin = client(0, ADMIN);
@@ -255,7 +255,7 @@ final class SecretRotationTest {
     }
 
     @Test
-    void only_who_may_change_users_rotates_a_secret() {
+    void unauthorized_or_invalid_rotations_are_rejected() {
         for (int code : List.of(RequestCode.AUTH_ROTATE_SECRET, RequestCode.AUTH_FINISH_ROTATION)) {
             var stranger = client(0, new Credentials("team", "guessed"));
             assertThat(stranger.ask(code, overlap(OVERLAP), info(NEW)).code()).isEqualTo(ResponseCode.NO_PERMISSION);
@@ -276,7 +276,7 @@ final class SecretRotationTest {
     }
 
     @Test
-    void a_user_has_two_secrets_once_every_node_knows_that_it_can() {
+    void a_rotation_is_rejected_until_the_upgrade_is_finished() {
         var old = start(FeatureLevel.TIMERS);
         var answer = client(old, old.node(0), ADMIN).ask(RequestCode.AUTH_ROTATE_SECRET, overlap(OVERLAP), info(NEW));
         assertThat(answer.remark()).contains("trijet upgrade --finish");

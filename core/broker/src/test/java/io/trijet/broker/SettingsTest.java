@@ -61,7 +61,7 @@ final class SettingsTest {
     }
 
     @Test
-    void every_node_knows_a_setting_once_the_change_is_answered() {
+    void every_node_has_a_setting_once_its_change_is_acknowledged() {
         cluster.start();
         assertDone(change(client(1), "user:ann", Map.of("quota-in", "10/s", "quota-out", "5/s")));
         assertDone(change(client(2), "user:ann", Map.of("quota-in", "20"), "quota-out"));
@@ -88,7 +88,7 @@ final class SettingsTest {
     }
 
     @Test
-    void a_nodes_own_setting_counts_more_than_the_clusters_and_that_more_than_the_file() {
+    void a_node_setting_overrides_the_cluster_setting_which_overrides_the_file() {
         cluster.start();
         assertThat(maxTopics(1)).isEqualTo(50_000);
         assertDone(change(client(0), "cluster", Map.of("max-topics", "7")));
@@ -143,7 +143,7 @@ final class SettingsTest {
     }
 
     @Test
-    void what_is_no_setting_is_rejected() {
+    void invalid_scopes_keys_and_values_are_rejected() {
         cluster.start();
         assertThat(change(client(0), "team:ann", Map.of()).remark()).contains("'team:ann'", "user:NAME");
         assertThat(change(client(0), "node:*", Map.of()).remark()).contains("'node:*'");

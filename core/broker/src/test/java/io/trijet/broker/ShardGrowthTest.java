@@ -69,7 +69,7 @@ final class ShardGrowthTest {
 
     @Test
     @Tag("long")
-    void each_node_leads_one_and_all_keep_equally_many_although_the_node_that_decides_dies() {
+    void growth_balances_leaders_and_replicas_although_the_controller_dies() {
         var placed = startWithThreeCopies();
         cluster.pass(Duration.ofSeconds(25));
         assertThat(listed()).isEqualTo(placed);

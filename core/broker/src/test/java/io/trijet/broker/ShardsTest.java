@@ -82,7 +82,7 @@ class ShardsTest {
     }
 
     @Test
-    void data_of_other_shards_is_rejected() {
+    void a_data_directory_formatted_for_other_shards_is_rejected() {
         var node = cluster.node(0);
         var environment = node.machine.start();
         var config = withShards(node.config, List.of("broker-a", "broker-c"));

@@ -37,7 +37,7 @@ class SharedAddressTest {
 
     /// The member with number 1 is the old one.
     @Test
-    void clients_are_sent_to_the_one_address_of_a_member_that_has_no_others() {
+    void a_member_with_one_address_advertises_it_for_every_broker_name() {
         var cluster = started(node -> node != 1);
 
         for (int node = 0; node < 3; node++) {
@@ -52,7 +52,7 @@ class SharedAddressTest {
     }
 
     @Test
-    void who_names_no_broker_at_a_shared_address_means_the_one_that_the_node_leads() {
+    void a_request_without_a_broker_name_at_a_shared_address_goes_to_the_shard_that_the_node_leads() {
         var cluster = started(_ -> false);
         for (int node = 0; node < 3; node++) {
             var client = new TestClient(cluster, cluster.node(node));
@@ -68,7 +68,7 @@ class SharedAddressTest {
     }
 
     @Test
-    void who_names_a_broker_at_a_shared_address_means_that_one() {
+    void a_request_with_a_broker_name_at_a_shared_address_goes_to_that_shard() {
         var cluster = started(_ -> false);
         var client = new TestClient(cluster, cluster.node(0));
         for (int shard = 0; shard < 3; shard++) {

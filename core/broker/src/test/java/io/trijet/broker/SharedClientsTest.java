@@ -68,7 +68,7 @@ class SharedClientsTest {
     }
 
     @Test
-    void every_node_answers_with_the_clients_of_all() {
+    void every_node_lists_the_clients_of_all_nodes() {
         consumer(0, "c0");
         consumer(1, "c1");
         consumer(2, "c1");
@@ -89,7 +89,7 @@ class SharedClientsTest {
     }
 
     @Test
-    void a_client_that_hangs_up_is_gone_everywhere_once_no_node_has_it() {
+    void a_client_is_unregistered_everywhere_once_its_last_connection_closes() {
         var one = consumer(1, "c1");
         var other = consumer(2, "c1");
         one.hangUp();
@@ -103,7 +103,7 @@ class SharedClientsTest {
     }
 
     @Test
-    void what_was_missed_is_asked_for() {
+    void a_missed_client_registration_is_fetched_after_the_link_is_repaired() {
         cluster.network.preventRelaying();
         cluster.network.cutOneWay(new NodeId("n1"), new NodeId("n0"));
         consumer(1, "c1");
@@ -135,7 +135,7 @@ class SharedClientsTest {
     }
 
     @Test
-    void a_network_that_loses_repeats_and_reorders_delays_the_news_and_no_more() {
+    void client_registrations_converge_despite_loss_duplicates_and_reordering() {
         cluster.network.quality(
                 LinkQuality.PERFECT.withLoss(0.2).withRepeat(0.2).withReorder(0.2));
         for (int i = 0; i < 10; i++) consumer(1, "c" + i);
@@ -159,7 +159,7 @@ class SharedClientsTest {
     }
 
     @Test
-    void a_node_that_has_just_come_asks_the_others_before_it_says_who_is_there() {
+    void a_restarted_node_lists_the_consumers_registered_on_other_nodes() {
         cluster = started(ReplicationMode.RAFT);
         consumer(1, "c1");
         cluster.node(2).kill();
@@ -178,7 +178,7 @@ class SharedClientsTest {
     }
 
     @Test
-    void a_node_that_has_just_come_takes_no_queues_away() {
+    void a_restarted_node_returns_the_same_queue_assignment() {
         cluster = started(ReplicationMode.RAFT);
         consumer(1, "c1");
         cluster.pass(Duration.ofMillis(100));
@@ -202,7 +202,7 @@ class SharedClientsTest {
     }
 
     @Test
-    void a_pull_is_served_by_what_the_consumer_said_to_another_node() {
+    void a_pull_uses_a_subscription_that_was_registered_on_another_node() {
         cluster = started(ReplicationMode.RAFT);
         consumer(0, "c1");
         cluster.pass(Duration.ofMillis(100));

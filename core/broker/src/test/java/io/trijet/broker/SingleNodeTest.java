@@ -37,7 +37,7 @@ class SingleNodeTest {
     private final TestCluster cluster = new TestCluster(ReplicationMode.SINGLE, 1);
 
     @Test
-    void a_send_is_answered_once_it_is_on_the_disk_with_its_place() {
+    void a_send_response_has_the_queue_offset_and_the_message_id() {
         var client = started();
 
         var answer = client.sendMessage("T", "hello");
@@ -50,7 +50,7 @@ class SingleNodeTest {
     }
 
     @Test
-    void a_message_is_found_by_its_id_as_it_was_sent_with_what_the_broker_adds() {
+    void a_message_viewed_by_id_has_its_content_and_the_properties_added_by_the_broker() {
         var client = started();
         var properties = MessageProperties.of(Map.of("KEYS", "k1 k2", "TAGS", "a", "POP_CK", "x"));
         var id = TestClient.field(client.await(client.sendMessage("T", 2, "hello", properties)), "msgId");
@@ -71,7 +71,7 @@ class SingleNodeTest {
     }
 
     @Test
-    void offsets_that_name_no_message_find_none() {
+    void viewing_an_offset_where_no_message_starts_is_an_error() {
         var client = started();
         var id = TestClient.field(client.sendMessage("T", "hello"), "msgId");
         long physical = MessageId.parse(id).physicalOffset();
@@ -98,7 +98,7 @@ class SingleNodeTest {
     }
 
     @Test
-    void what_rots_where_there_is_no_other_copy_is_found_unasked_and_shown_and_the_rest_is_served() {
+    void the_scrubber_reports_damage_on_a_single_node_and_intact_messages_are_still_served() {
         var client = started();
         client.sendMessage("T", "DAMAGE-ME");
         var sound = TestClient.field(client.sendMessage("T", "sound"), "msgId");
@@ -221,7 +221,7 @@ class SingleNodeTest {
     }
 
     @Test
-    void an_unknown_request_and_a_wrong_one_are_rejected_and_harm_nobody() {
+    void unknown_and_malformed_requests_are_rejected_and_the_connection_stays_usable() {
         var client = started();
 
         assertThat(client.ask(999, Fields.NONE).code()).isEqualTo(ResponseCode.REQUEST_CODE_NOT_SUPPORTED);
@@ -270,7 +270,7 @@ class SingleNodeTest {
     }
 
     @Test
-    void more_sends_than_may_wait_are_rejected_as_busy_before_they_are_stored() {
+    void sends_above_the_limit_of_unacknowledged_appends_are_rejected_as_busy() {
         var small = new TestCluster(
                 ReplicationMode.SINGLE,
                 1,
@@ -289,7 +289,7 @@ class SingleNodeTest {
     }
 
     @Test
-    void a_disk_that_does_not_confirm_in_time_is_reported_as_its_timeout() {
+    void a_send_whose_fsync_is_too_slow_gets_flush_disk_timeout() {
         var client = started();
         client.sendMessage("T", "before");
         cluster.node(0).machine.disk().fsyncTakes(4_000_000_000L, 4_000_000_000L);
@@ -314,7 +314,7 @@ class SingleNodeTest {
     }
 
     @Test
-    void who_asks_before_the_node_is_ready_is_turned_away_at_once() {
+    void a_request_before_the_node_is_ready_closes_its_connection() {
         var node = cluster.node(0);
         node.open();
         var client = new TestClient(cluster, node);
@@ -326,7 +326,7 @@ class SingleNodeTest {
     }
 
     @Test
-    void a_draining_node_answers_what_waits_and_takes_nothing_new() {
+    void a_draining_node_completes_pending_sends_and_redirects_new_ones() {
         var client = started();
         client.sendMessage("T", "before");
         cluster.node(0).machine.disk().fsyncTakes(300_000_000, 300_000_000);
@@ -382,7 +382,7 @@ class SingleNodeTest {
     }
 
     @Test
-    void a_client_too_old_to_be_sent_away_is_closed() {
+    void a_client_too_old_for_go_away_is_disconnected() {
         var old = started();
         old.version = 475;
         cluster.node(0).broker().drain(() -> {});
@@ -455,7 +455,7 @@ class SingleNodeTest {
     }
 
     @Test
-    void a_full_disk_rejects_sends_with_a_sentence() {
+    void a_full_disk_rejects_sends_with_the_reason() {
         var client = started();
         var disk = cluster.node(0).machine.disk();
         disk.capacity(100 << 20);
@@ -478,7 +478,7 @@ class SingleNodeTest {
 
     /// Before anybody looks how full the disk is: what is filled ahead of the log takes some, and then no more.
     @Test
-    void a_disk_that_fills_at_once_rejects_what_it_has_no_room_for_and_takes_it_again_once_it_has() {
+    void a_suddenly_full_disk_rejects_sends_until_space_is_freed() {
         var client = started();
         client.sendMessage("T", "hello");
         var disk = cluster.node(0).machine.disk();
@@ -512,7 +512,7 @@ class SingleNodeTest {
     }
 
     @Test
-    void the_checksum_of_a_range_is_that_of_its_bytes_wherever_it_is_cut() {
+    void the_checksum_of_an_open_ended_range_equals_that_of_the_log_up_to_the_safe_end() {
         var client = started();
         for (int i = 0; i < 20; i++) client.sendMessage("T", "m" + i);
         var whole = checksum(0, Long.MAX_VALUE);

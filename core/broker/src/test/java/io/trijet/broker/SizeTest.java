@@ -124,7 +124,7 @@ class SizeTest {
 
     @Test
     @Tag("long")
-    void what_happens_all_the_time_costs_the_same_in_a_large_cluster() {
+    void routine_work_allocates_no_more_in_a_large_cluster_than_in_a_small_one() {
         var small = new Filled(FEW);
         var large = new Filled(MANY);
         for (var activity : ACTIVITIES) {

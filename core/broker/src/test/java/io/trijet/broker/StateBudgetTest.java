@@ -79,7 +79,7 @@ final class StateBudgetTest {
     }
 
     @Test
-    void a_failing_group_gets_three_quarters_of_the_smallest_replica_and_others_go_on() {
+    void a_failing_group_may_use_three_quarters_of_the_smallest_state_budget_and_others_continue() {
         start(SMALL_HEAP);
         var first = withBacklog(0);
         var second = withBacklog(1);
@@ -109,7 +109,7 @@ final class StateBudgetTest {
     }
 
     @Test
-    void at_the_budget_new_state_is_busy_and_what_frees_memory_goes_on() {
+    void at_the_budget_new_state_is_rejected_as_busy_but_updates_and_deletions_succeed() {
         start(SMALL_HEAP);
         var client = withBacklog(0);
         done(client.putGroup("g", 1));

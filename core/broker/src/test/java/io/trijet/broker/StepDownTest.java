@@ -46,7 +46,7 @@ final class StepDownTest {
     }
 
     @Test
-    void it_waits_until_it_leads_nothing_and_nobody_asks_it_as_if_it_did() {
+    void a_step_down_waits_until_leadership_has_moved_and_stale_routed_sends_have_stopped() {
         var cluster = started(ReplicationMode.RAFT);
         stepDown(cluster, 0, Duration.ofSeconds(35));
         cluster.pass(Duration.ofSeconds(3));
@@ -70,7 +70,7 @@ final class StepDownTest {
     /// It may send only every few seconds, and learns of the new leader with its next route poll.
     @ParameterizedTest
     @CsvSource({"shop, 35", "CLIENT_INNER_PRODUCER, 1"})
-    void it_waits_the_whole_time_while_a_producer_is_connected(String producerGroup, int seconds) {
+    void a_step_down_waits_the_whole_time_while_a_producer_is_connected(String producerGroup, int seconds) {
         var cluster = started(ReplicationMode.RAFT);
         var heartbeat = new Heartbeat("c1", List.of(producerGroup), List.of(), 0, false);
         new TestClient(cluster, cluster.node(0)).ask(RequestCode.HEART_BEAT, Fields.NONE, heartbeat.encode());
@@ -84,7 +84,7 @@ final class StepDownTest {
     }
 
     @Test
-    void it_waits_no_longer_than_configured_and_goes_on_if_nobody_took_over() {
+    void a_step_down_times_out_and_the_node_keeps_leading_if_no_other_takes_over() {
         var cluster = started(ReplicationMode.RAFT);
         long began = cluster.world.nanos();
         stepDown(cluster, 0, Duration.ofSeconds(5));
@@ -100,7 +100,7 @@ final class StepDownTest {
     }
 
     @Test
-    void where_nobody_takes_over_by_itself_it_does_not_wait() {
+    void a_step_down_does_not_wait_in_a_mode_without_elections() {
         var cluster = started(ReplicationMode.SYNC);
         stepDown(cluster, 0, Duration.ofSeconds(35));
         assertThat(outcomes).containsExactly(true);

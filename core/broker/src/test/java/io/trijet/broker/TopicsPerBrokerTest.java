@@ -115,7 +115,7 @@ class TopicsPerBrokerTest {
     }
 
     @Test
-    void a_topic_made_on_one_broker_is_there_alone() {
+    void a_topic_created_on_one_broker_exists_only_there() {
         createOn("broker-b", 4, 6);
 
         assertThat(route()).containsExactly("broker-b:4:6");
@@ -126,7 +126,7 @@ class TopicsPerBrokerTest {
     }
 
     @Test
-    void queues_and_permission_change_on_the_broker_that_is_asked() {
+    void queue_counts_and_permissions_change_only_on_the_addressed_broker() {
         createOnEach(8);
         createOn("broker-b", 2, 4);
 
@@ -202,7 +202,7 @@ class TopicsPerBrokerTest {
     }
 
     @Test
-    void what_differs_outlasts_a_restart() {
+    void per_broker_topic_settings_survive_a_restart() {
         createOnEach(8);
         createOn("broker-c", 2, 6);
         deleteOn("broker-a");
@@ -214,7 +214,7 @@ class TopicsPerBrokerTest {
     }
 
     @Test
-    void a_send_makes_the_topic_on_every_broker_and_leaves_what_is_there() {
+    void a_send_creates_the_topic_on_the_brokers_that_lack_it_and_leaves_the_others() {
         createOn("broker-b", 2, 6);
 
         assertThat(sendTo("broker-a", 0)).isZero();
@@ -223,7 +223,7 @@ class TopicsPerBrokerTest {
     }
 
     @Test
-    void a_send_to_another_group_than_the_first_does_so_too() {
+    void a_send_to_a_later_shard_also_creates_the_topic_on_the_brokers_that_lack_it() {
         createOn("broker-a", 2, 6);
 
         assertThat(sendTo("broker-c", 0)).isZero();
@@ -232,7 +232,7 @@ class TopicsPerBrokerTest {
     }
 
     @Test
-    void the_attribute_that_keeps_the_difference_is_not_shown_nor_set() {
+    void the_internal_per_broker_attribute_is_hidden_and_cannot_be_set() {
         createOn("broker-b", 4, 6);
         var listed = listedOn("broker-b").stream()
                 .filter(topic -> topic.name().equals("T"))

@@ -46,7 +46,7 @@ final class UncommittedResponsesTest {
 
     @ParameterizedTest
     @EnumSource
-    void a_recalled_message_is_not_delivered(Slave slave) {
+    void a_recall_is_confirmed_only_if_it_survives_a_failover(Slave slave) {
         var recall = sendDelayed();
         leave(slave);
         boolean isConfirmed = isConfirmed(RequestCode.RECALL_MESSAGE, recall);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /// reach the wrong shard if the node assumes that those members have one address for all shards.
 final class UnreportedAddressesTest {
     @Test
-    void a_silent_member_of_an_upgraded_cluster_does_not_change_what_an_address_means() {
+    void an_address_identifies_its_shard_in_an_upgraded_cluster_even_if_a_member_is_silent() {
         var world = ConsumerWorld.of(ReplicationMode.RAFT, 3);
         var node = restartWithoutReports(world);
 

@@ -63,7 +63,7 @@ class WaitingForLeaderTest {
     }
 
     @Test
-    void a_send_waits_for_the_leader_and_is_stored_here_or_handed_over() {
+    void a_send_waits_for_a_leader_and_is_then_stored_locally_or_forwarded() {
         loseLeader();
         var here = client(1);
         var elsewhere = client(2);
@@ -80,7 +80,7 @@ class WaitingForLeaderTest {
     }
 
     @Test
-    void a_send_whose_time_is_over_is_closed_and_never_stored() {
+    void a_send_that_times_out_waiting_for_a_leader_closes_its_connection_and_is_never_stored() {
         loseLeader();
         var client = client(1);
         long sent = cluster.world.nanos();
@@ -133,7 +133,7 @@ class WaitingForLeaderTest {
     }
 
     @Test
-    void a_send_for_a_leader_that_cannot_be_reached_is_handed_over_when_it_can_again() {
+    void a_send_waits_for_an_unreachable_leader_and_is_forwarded_once_it_is_reachable() {
         var client = client(1);
         cluster.network.cut(new NodeId("n0"), new NodeId("n1"));
         cluster.network.breakConnection(new NodeId("n0"), new NodeId("n1"));
@@ -149,7 +149,7 @@ class WaitingForLeaderTest {
     }
 
     @Test
-    void a_question_for_a_route_waits_only_a_moment_if_another_node_receives_from_the_leader() {
+    void a_route_request_waits_only_briefly_if_another_node_still_reaches_the_leader() {
         cluster.network.cut(new NodeId("n0"), new NodeId("n1"));
         cluster.until(() -> cluster.node(1).shard().replication().leader().isEmpty());
         var client = client(1);
@@ -160,7 +160,7 @@ class WaitingForLeaderTest {
     }
 
     @Test
-    void a_question_for_the_leader_waits_too() {
+    void a_leader_only_query_waits_for_a_leader() {
         loseLeader();
         var client = client(2);
         int max = client.send(RequestCode.GET_MAX_OFFSET, Fields.of("topic", "T", "queueId", "0"));
@@ -174,7 +174,7 @@ class WaitingForLeaderTest {
 
     /// The new leader does not know yet how far the log was safe: its first record is with nobody else.
     @Test
-    void a_question_waits_until_the_leaders_term_is_safe() {
+    void a_query_waits_until_the_new_leaders_term_is_committed() {
         loseLeader();
         cluster.network.cut(new NodeId("n1"), new NodeId("n2"));
         promote(1);
@@ -198,7 +198,7 @@ class WaitingForLeaderTest {
     }
 
     @Test
-    void what_waits_is_bounded_in_number_and_in_bytes() {
+    void requests_that_wait_for_a_leader_are_bounded_in_number_and_in_bytes() {
         cluster = started(settings ->
                 settings.with(BrokerLimits.defaults().with(Limit.MAX_PARKED, 2).with(Limit.MAX_PARKED_BYTES, 1000)));
         loseLeader();
@@ -229,7 +229,7 @@ class WaitingForLeaderTest {
     }
 
     @Test
-    void a_question_for_a_route_is_held_until_the_leader_is_known() {
+    void a_route_request_is_held_until_the_leader_is_known() {
         loseLeader();
         var client = client(2);
         int asked = client.send(RequestCode.GET_ROUTEINFO_BY_TOPIC, Fields.of("topic", "T"));
@@ -242,7 +242,7 @@ class WaitingForLeaderTest {
     }
 
     @Test
-    void a_question_for_a_route_is_not_held_if_it_is_large() {
+    void a_large_route_request_is_not_held() {
         loseLeader();
         var client = client(2);
         int asked = client.send(RequestCode.GET_ROUTEINFO_BY_TOPIC, Fields.of("topic", "T".repeat(30_000)));
@@ -252,7 +252,7 @@ class WaitingForLeaderTest {
     }
 
     @Test
-    void a_question_for_a_route_is_answered_without_a_leader_2_s_after_it_was_lost() {
+    void a_route_without_a_leader_is_returned_2_s_after_the_leader_was_lost() {
         loseLeader();
         long lost = cluster.world.nanos();
         cluster.pass(Duration.ofSeconds(1));
@@ -268,7 +268,7 @@ class WaitingForLeaderTest {
     }
 
     @Test
-    void while_the_lead_is_handed_over_sends_wait_and_nothing_is_appended() {
+    void sends_wait_during_a_leadership_transfer_and_nothing_is_appended() {
         var client = client(0);
         int before = client.sendMessage("T", 0, "before", MessageProperties.NONE);
         cluster.until(() -> client.isAnswered(before));
@@ -303,7 +303,7 @@ class WaitingForLeaderTest {
     }
 
     @Test
-    void what_waits_at_a_leader_that_hands_over_is_taken_to_the_next_by_who_brought_it() {
+    void a_forwarded_send_that_waits_during_a_transfer_is_forwarded_again_to_the_new_leader() {
         cluster.node(0).broker().transfer(TestCluster.SHARD, new NodeId("n2"), _ -> {});
         cluster.pass(Duration.ofMillis(50));
         var client = client(1);
@@ -320,7 +320,7 @@ class WaitingForLeaderTest {
     }
 
     @Test
-    void what_a_leader_that_leaves_has_not_begun_goes_to_the_next() {
+    void a_send_forwarded_to_a_draining_leader_is_stored_by_the_next_leader() {
         cluster.node(0).broker().drain(() -> {});
         var client = client(1);
         int number = client.sendMessage("T", 0, "waits", MessageProperties.NONE);
@@ -335,7 +335,7 @@ class WaitingForLeaderTest {
 
     /// n1 has not heard of the new leader yet. It does not ask the old one again and again meanwhile.
     @Test
-    void what_came_back_waits_until_its_node_knows_who_leads() {
+    void a_send_returned_by_a_former_leader_waits_until_its_node_knows_the_new_leader() {
         cluster.network.preventRelaying();
         cluster.network.cutOneWay(new NodeId("n2"), new NodeId("n1"));
         promote(2);
@@ -354,7 +354,7 @@ class WaitingForLeaderTest {
     }
 
     @Test
-    void a_send_that_is_decided_late_is_answered_then() {
+    void a_send_that_commits_after_the_slave_timeout_still_gets_a_success_response() {
         cluster =
                 started(settings -> settings.with(settings.limits().with(Limit.SLAVE_TIMEOUT, Duration.ofMillis(100))));
         var client = client(0);

@@ -22,7 +22,7 @@ final class ConsensusTest {
     }
 
     @Test
-    void a_member_that_is_not_eligible_waits_for_nothing() {
+    void an_ineligible_member_has_no_election_deadline() {
         var member = member(0, 3, true);
         assertThat(member.deadlineNanos()).isEqualTo(Long.MAX_VALUE);
         assertThat(member.step(5, new Event.DeadlinePassed())).isEmpty();
@@ -30,7 +30,7 @@ final class ConsensusTest {
     }
 
     @Test
-    void a_deadline_that_comes_too_early_does_nothing() {
+    void a_timer_event_before_the_deadline_has_no_effect() {
         var member = member(0, 3, true);
         member.step(0, new Event.Eligible(true));
         assertThat(member.deadlineNanos()).isEqualTo(100 * MILLIS);
@@ -39,7 +39,7 @@ final class ConsensusTest {
     }
 
     @Test
-    void what_is_never_effective_costs_no_list() {
+    void an_event_without_effects_allocates_no_list() {
         var member = member(0, 3, false);
         assertThat(member.step(0, new Event.Persisted(7))).isSameAs(List.of());
     }
@@ -68,7 +68,7 @@ final class ConsensusTest {
     }
 
     @Test
-    void voters_change_one_safe_step_after_the_other() {
+    void a_change_of_voters_takes_its_next_step_only_once_the_previous_one_is_committed() {
         var wanted = MemberSet.of(0, 1, 3);
         var leader = member(0, 3, true);
         leader.step(0, new Event.Eligible(true));
@@ -104,7 +104,7 @@ final class ConsensusTest {
 
     /// It may be a voter by a record that only the candidate has, and then nobody is elected without it.
     @Test
-    void a_member_that_takes_itself_for_a_learner_gives_its_vote() {
+    void a_member_that_considers_itself_a_learner_still_grants_its_vote() {
         var learner = member(3, 3, false);
         learner.step(0, new Event.Eligible(true));
         var ask = new RaftMessage.AskVote(1, new LogEnd(0, 0), false);
@@ -118,7 +118,7 @@ final class ConsensusTest {
     }
 
     @Test
-    void as_many_reads_wait_as_the_limit_says_and_one_more_is_rejected() {
+    void a_read_beyond_the_limit_of_pending_reads_is_rejected() {
         var leader = member(0, 3, true);
         leader.step(0, new Event.Eligible(true));
         leader.step(leader.deadlineNanos(), new Event.DeadlinePassed());
@@ -134,7 +134,7 @@ final class ConsensusTest {
     }
 
     @Test
-    void an_echo_from_the_future_keeps_no_leader_alive() {
+    void an_acknowledgement_with_a_future_timestamp_does_not_extend_the_leaders_deadline() {
         var leader = member(0, 3, true);
         leader.step(0, new Event.Eligible(true));
         leader.step(100 * MILLIS, new Event.DeadlinePassed());
@@ -145,7 +145,7 @@ final class ConsensusTest {
     }
 
     @Test
-    void what_was_cut_counts_no_longer_as_being_on_the_own_disk() {
+    void truncated_records_no_longer_count_as_locally_persisted() {
         var member = member(0, 3, false);
         member.step(0, new Event.Eligible(true));
         member.step(0, new Event.LeaderSeen(1, 1));
@@ -166,7 +166,7 @@ final class ConsensusTest {
     }
 
     @Test
-    void a_leader_that_asks_to_be_elected_again_is_not_waited_for() {
+    void a_follower_grants_a_pre_vote_to_its_own_leader_without_waiting_for_the_timeout() {
         var member = member(0, 3, false);
         member.step(0, new Event.Eligible(true));
         member.step(0, new Event.LeaderSeen(1, 1));
@@ -188,7 +188,7 @@ final class ConsensusTest {
     }
 
     @Test
-    void a_former_leader_still_knows_that_nobody_else_leads_its_term() {
+    void a_former_leader_fails_if_another_member_claims_to_lead_its_term() {
         var leader = leaderOfTerm1();
         leader.step(200 * MILLIS, new Event.Eligible(false));
         assertThat(leader.step(200 * MILLIS, new Event.LeaderSeen(2, 1)))
@@ -205,7 +205,7 @@ final class ConsensusTest {
     }
 
     @Test
-    void nothing_comes_from_a_member_that_failed() {
+    void a_failed_member_produces_no_more_effects() {
         var member = member(0, 3, false);
         member.step(0, new Event.Eligible(true));
         member.step(0, new Event.LeaderSeen(1, 1));

@@ -27,7 +27,7 @@ final class ElectionTimeoutsTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void a_leader_that_died_is_replaced_at_once_however_patient_the_others_are(long seed) {
+    void a_crashed_leader_is_replaced_at_once_even_if_election_timeouts_have_grown(long seed) {
         var shard = starved(seed);
         shard.starve(0);
         shard.run(5);
@@ -36,7 +36,7 @@ final class ElectionTimeoutsTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void a_silent_leader_is_replaced_within_twelve_seconds_and_as_fast_as_configured_once_it_has_been_calm(long seed) {
+    void a_silent_leader_is_replaced_within_12_s_under_load_and_at_normal_speed_after_it(long seed) {
         var shard = starved(seed);
         shard.starve(0);
         shard.run(5);

@@ -55,7 +55,7 @@ final class ExplorerTest {
     @ParameterizedTest
     @EnumSource
     @Tag("long")
-    void nothing_that_happens_letter_by_letter_breaks_a_promise(InitialState beginning) {
+    void no_invariant_is_violated_when_messages_are_explored_one_by_one(InitialState beginning) {
         var explored = Exploration.of(beginning.actions(), Situation.Bounds.ofThree(3, 3, 2, false), STATES);
         assertThat(explored.transitions).isGreaterThan(STATES);
     }
@@ -63,7 +63,7 @@ final class ExplorerTest {
     @ParameterizedTest
     @EnumSource
     @Tag("long")
-    void nothing_that_happens_round_by_round_breaks_a_promise(InitialState beginning) {
+    void no_invariant_is_violated_when_messages_are_explored_round_by_round(InitialState beginning) {
         var explored = Exploration.of(beginning.actions(), Situation.Bounds.ofThree(3, 3, 2, true), 2 * STATES);
         assertThat(explored.committedMost)
                 .as("records committed in the explored states")
@@ -121,7 +121,7 @@ final class ExplorerTest {
 
     @ParameterizedTest
     @EnumSource
-    void nothing_that_happens_letter_by_letter_while_voters_change_breaks_a_promise(Change change) {
+    void no_invariant_is_violated_message_by_message_during_a_change_of_voters(Change change) {
         var explored = Exploration.of(change.beginning(), change.bounds(false), STATES / 2);
         assertThat(explored.transitions).isGreaterThan(STATES / 2);
     }
@@ -129,7 +129,7 @@ final class ExplorerTest {
     @ParameterizedTest
     @EnumSource
     @Tag("long")
-    void nothing_that_happens_round_by_round_while_voters_change_breaks_a_promise(Change change) {
+    void no_invariant_is_violated_round_by_round_during_a_change_of_voters(Change change) {
         var explored = Exploration.of(change.beginning(), change.bounds(true), STATES);
         assertThat(explored.committedMost)
                 .as("records committed in the explored states")
@@ -139,7 +139,7 @@ final class ExplorerTest {
     @ParameterizedTest
     @EnumSource
     @Tag("long")
-    void nothing_that_happens_while_both_sets_vote_breaks_a_promise(Change change) {
+    void no_invariant_is_violated_during_joint_consensus(Change change) {
         var explored = Exploration.of(change.joint(), change.bounds(true), STATES);
         assertThat(explored.committedMost)
                 .as("records committed in the explored states")

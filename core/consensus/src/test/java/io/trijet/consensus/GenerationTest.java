@@ -20,7 +20,7 @@ final class GenerationTest {
     }
 
     @Test
-    void a_generation_has_terms_of_its_own_above_those_of_every_rival() {
+    void each_generation_has_its_own_range_of_terms() {
         assertThat(OURS.firstTerm()).isEqualTo(1_001_000_000);
         assertThat(RIVAL.firstTerm()).isEqualTo(1_002_000_000);
         assertThat(after(OURS, 33, 200, after(RIVAL, 44, 90)).number()).isEqualTo(3);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 final class MemberSetTest {
     @Test
-    void it_does_what_a_sorted_set_does() {
+    void a_member_set_behaves_like_a_sorted_set() {
         var chance = new Random(1);
         var model = new TreeSet<Integer>();
         var set = MemberSet.NONE;

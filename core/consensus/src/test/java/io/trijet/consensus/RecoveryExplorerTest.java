@@ -24,7 +24,7 @@ final class RecoveryExplorerTest {
         "3, false, 2, 1, 0, 0, rivals; a tail is cut",
         "5, true, 1, 0, 0, 0, loses nothing"
     })
-    void no_order_of_events_breaks_a_promise(
+    void no_order_of_events_violates_a_recovery_invariant(
             int members,
             boolean needsTwoZones,
             int recoveries,
@@ -44,7 +44,7 @@ final class RecoveryExplorerTest {
         "3, true, 1, 1, 1, 1, known to lose nothing; loses; voters grow",
         "5, true, 1, 1, 0, 0, loses nothing; loses; a tail is cut"
     })
-    void nor_in_wider_bounds(
+    void no_order_of_events_violates_a_recovery_invariant_within_wider_bounds(
             int members,
             boolean needsTwoZones,
             int recoveries,
@@ -52,7 +52,7 @@ final class RecoveryExplorerTest {
             int elections,
             int changes,
             String reached) {
-        no_order_of_events_breaks_a_promise(members, needsTwoZones, recoveries, appends, elections, changes, reached);
+        no_order_of_events_violates_a_recovery_invariant(members, needsTwoZones, recoveries, appends, elections, changes, reached);
     }
 
     /// Returns what was met. States are replayed, since a core is not copied.

@@ -35,27 +35,27 @@ final class RecoveryRuleTest {
     }
 
     @Test
-    void a_majority_needs_no_recovery_if_all_of_it_counts() {
+    void recovery_is_unnecessary_if_a_majority_of_counting_voters_responds() {
         assertThat(judge(voter(0, 20, THREE), voter(1, 20, THREE))).isEqualTo(new Verdict.Needless());
         assertThat(judge(notCounting(0, 20, true), voter(1, 20, THREE))).isEqualTo(new Verdict.Possible(1, true));
     }
 
     @Test
-    void a_working_leader_needs_no_recovery_unless_it_denies_that_itself() {
+    void recovery_is_unnecessary_while_a_leader_is_reported_unless_that_leader_denies_it() {
         assertThat(judge(ledBy(0, 0))).isEqualTo(new Verdict.Needless());
         assertThat(judge(ledBy(0, 1))).isEqualTo(new Verdict.Needless());
         assertThat(judge(ledBy(0, 1), voter(1, 20, FIVE))).isEqualTo(new Verdict.Possible(0, true));
     }
 
     @Test
-    void the_longest_log_continues_that_is_neither_damaged_nor_empty() {
+    void recovery_chooses_the_longest_log_that_is_neither_damaged_nor_empty() {
         assertThat(judge(notCounting(0, 20, true), notCounting(1, 30, true), notCounting(2, 40, false)))
                 .isEqualTo(new Verdict.Possible(1, true));
         assertThat(judge(notCounting(0, 0, true), notCounting(2, 40, false))).isEqualTo(new Verdict.NoLog());
     }
 
     @Test
-    void one_of_two_voters_has_everything_unless_it_has_forgotten_promises_or_there_is_a_rival() {
+    void recovery_from_one_of_two_voters_is_lossless_unless_it_lost_state_or_has_a_rival() {
         assertThat(judge(voter(0, 10, TWO))).isEqualTo(new Verdict.Possible(0, false));
         assertThat(judge(voter(0, 10, TWO), notCounting(1, 20, true))).isEqualTo(new Verdict.Possible(1, true));
         assertThat(RecoveryRule.overRival(List.of(voter(0, 10, TWO)))).isEqualTo(new Verdict.Possible(0, true));

@@ -41,7 +41,7 @@ final class RulesTest {
         "5, '', 2:10, 4, 2:10, false",
         "5, '', 2:10, 6, 2:10, false"
     })
-    void a_vote_is_given(long term, String votedFor, String mine, long asked, String theirs, boolean expected) {
+    void a_vote_is_granted_according_to_term_previous_vote_and_log(long term, String votedFor, String mine, long asked, String theirs, boolean expected) {
         var vote = votedFor.isEmpty() ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(votedFor));
         var ask = new RaftMessage.AskVote(asked, log(theirs), false);
         assertThat(VoteRule.grants(new HardState(term, vote), log(mine), 1, ask))
@@ -56,13 +56,13 @@ final class RulesTest {
         "5, 2:10, 5, 2:10, false",
         "5, 2:10, 4, 9:99, false"
     })
-    void a_vote_is_promised(long term, String mine, long asked, String theirs, boolean expected) {
+    void a_pre_vote_is_granted_according_to_term_and_log(long term, String mine, long asked, String theirs, boolean expected) {
         var ask = new RaftMessage.AskPreVote(asked, log(theirs), true);
         assertThat(VoteRule.wouldGrant(term, log(mine), ask)).isEqualTo(expected);
     }
 
     @Test
-    void of_two_that_ask_each_other_exactly_one_gives_way() {
+    void exactly_one_of_two_competing_candidates_yields() {
         var logs = new LogEnd[] {log("1:1"), log("1:2"), log("2:1")};
         for (var left : logs)
             for (var right : logs)
@@ -89,7 +89,7 @@ final class RulesTest {
         "9 7 5 3 1,   11100, 5",
         "9 9 9 0 0 0 0 0 0, 111111111, 0"
     })
-    void a_majority_has_reached(String values, String counting, String expected) {
+    void the_quorum_position_is_the_highest_that_a_majority_has_reached(String values, String counting, String expected) {
         long[] positions = LongStream.of(Arrays.stream(values.split(" ", -1))
                         .mapToLong(Long::parseLong)
                         .toArray())
@@ -100,7 +100,7 @@ final class RulesTest {
     }
 
     @Test
-    void a_majority_is_what_sorting_says() {
+    void the_quorum_position_matches_a_reference_that_sorts() {
         var chance = new Random(5);
         for (int i = 0; i < 20_000; i++) {
             long[] values = chance.longs(1 + chance.nextInt(VotingConfiguration.MAX_VOTERS), 0, 6)
@@ -135,7 +135,7 @@ final class RulesTest {
         "true,  0,       '', '', false",
         "true,  0,       3,  9,  false"
     })
-    void the_preferred_member_takes_over(
+    void the_preferred_member_takes_over_only_when_it_is_caught_up_and_settled(
             boolean counts, long behind, String alive, String sinceTransfer, boolean expected) {
         var facts = new PreferredLeader.Facts(counts, behind, seconds(alive), seconds(sinceTransfer));
         assertThat(PreferredLeader.shouldTakeOver(facts, PreferredLeader.Limits.defaults()))
@@ -147,7 +147,7 @@ final class RulesTest {
     }
 
     @Test
-    void limits_that_make_no_sense_are_rejected() {
+    void invalid_limits_timeouts_and_terms_are_rejected() {
         assertThatThrownBy(() -> new PreferredLeader.Limits(-1, 0, 0))
                 .hasMessage("maxBehindBytes must not be negative, was -1");
         assertThatThrownBy(() -> new PreferredLeader.Limits(0, -1, 0))
@@ -163,7 +163,7 @@ final class RulesTest {
     }
 
     @Test
-    void waits_that_make_no_sense_are_rejected() {
+    void inconsistent_election_timeouts_are_rejected() {
         assertThatThrownBy(() -> config(new Range(600, 899), 300, 300, 100, 600, 1))
                 .hasMessage(
                         "the maximum election timeout must be at least 1.5 times the minimum of 600 ns, was 899 ns");

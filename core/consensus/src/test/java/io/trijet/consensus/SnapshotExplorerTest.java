@@ -56,7 +56,7 @@ final class SnapshotExplorerTest {
     }
 
     @Test
-    void a_snapshot_harms_no_disk_that_its_receiver_returns_with() {
+    void a_snapshot_violates_no_invariant_when_its_receiver_returns_with_another_disk() {
         var explored = exploreAll(IN_SYNC, bounds(1, 3, new DiskBounds(2, 1, 2)));
         assertThat(explored.reached)
                 .contains(Milestone.LOG_REPLACED, Milestone.STATE_REPLACED, Milestone.SNAPSHOT_REJECTED)

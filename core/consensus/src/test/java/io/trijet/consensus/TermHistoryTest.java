@@ -30,13 +30,13 @@ final class TermHistoryTest {
         "0/100 1@0 2@20,   50/90 4@50,       none",
         "40/100 1@40,      0/0,              none"
     })
-    void two_logs_have_in_common(String left, String right, String expected) {
+    void the_common_prefix_of_two_term_histories_is_the_same_in_both_directions(String left, String right, String expected) {
         assertThat(common(history(left), history(right))).isEqualTo(expected);
         assertThat(common(history(right), history(left))).isEqualTo(expected);
     }
 
     @Test
-    void the_common_point_is_where_the_histories_part() {
+    void the_common_point_is_where_random_histories_diverge() {
         var chance = new Random(11);
         for (int i = 0; i < 20_000; i++) {
             // One byte per record, each byte its term: logs that share a prefix and then go on in terms of their own.

@@ -14,7 +14,7 @@ final class TimeoutScaleTest {
     /// The timeout stays below 10 s, and one that is configured to be longer stays as it is.
     @ParameterizedTest
     @CsvSource({"1200, 8", "1250, 8", "1251, 4", "5000, 2", "5001, 1", "60000, 1"})
-    void each_mistake_doubles_it_up_to_ten_seconds(long configuredMillis, int greatest) {
+    void each_false_suspicion_doubles_the_timeout_up_to_ten_seconds(long configuredMillis, int greatest) {
         var scale = new TimeoutScale(configuredMillis * MILLIS);
         for (int factor = 1; factor < greatest; factor *= 2) {
             assertThat(scale.factor()).isEqualTo(factor);
@@ -25,7 +25,7 @@ final class TimeoutScaleTest {
     }
 
     @Test
-    void it_is_halved_after_each_stretch_without_a_silence_that_came_close() {
+    void the_timeout_is_halved_after_each_period_without_a_near_timeout() {
         var scale = new TimeoutScale(1_000 * MILLIS);
         scale.increase(0);
         scale.increase(0);
@@ -43,14 +43,14 @@ final class TimeoutScaleTest {
     /// In milliseconds, with a timeout of a second.
     @ParameterizedTest
     @CsvSource({"500, 1", "501, 2", "1000, 2", "1001, 4", "4001, 8", "9999, 8", "10000, 1"})
-    void it_is_at_least_twice_as_long_as_any_silence_that_ended(long silentMillis, int factor) {
+    void the_timeout_is_at_least_twice_any_observed_silence(long silentMillis, int factor) {
         var scale = new TimeoutScale(1_000 * MILLIS);
         scale.silenceEnded(silentMillis * MILLIS, 1_000 * MILLIS, 0);
         assertThat(scale.factor()).isEqualTo(factor);
     }
 
     @Test
-    void a_mistake_that_was_none_is_taken_back() {
+    void an_increase_of_the_timeout_can_be_reverted() {
         var scale = new TimeoutScale(1_000 * MILLIS);
         scale.increase(0);
         scale.revertIncrease();

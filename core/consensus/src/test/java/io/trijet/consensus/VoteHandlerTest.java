@@ -58,7 +58,7 @@ final class VoteHandlerTest {
     }
 
     @Test
-    void a_strangers_promise_and_vote_do_not_count() {
+    void pre_votes_and_votes_from_an_unrecognized_member_do_not_count() {
         mayVote();
         timeOut();
         assertThat(hearStranger(new PreVote(1, true))).isEmpty();
@@ -68,7 +68,7 @@ final class VoteHandlerTest {
     }
 
     @Test
-    void a_stranger_gets_neither_promise_nor_vote() {
+    void an_unrecognized_member_gets_neither_a_pre_vote_nor_a_vote() {
         mayVote();
         assertThat(hearStranger(new AskPreVote(1, LogEnd.EMPTY, false)))
                 .containsExactly(new Effect.Send(2, new PreVote(0, false)));
@@ -76,7 +76,7 @@ final class VoteHandlerTest {
     }
 
     @Test
-    void a_member_that_may_not_vote_gives_neither_promise_nor_vote_and_takes_nothing_over() {
+    void an_ineligible_member_grants_no_votes_and_ignores_a_leadership_transfer() {
         assertThat(receive(1, new AskPreVote(1, LogEnd.EMPTY, false)))
                 .containsExactly(new Effect.Send(1, new PreVote(0, false)));
         assertThat(receive(1, new AskVote(1, LogEnd.EMPTY, false))).endsWith(new Effect.Send(1, new Vote(1, false)));
@@ -86,7 +86,7 @@ final class VoteHandlerTest {
     }
 
     @Test
-    void a_vote_of_an_older_term_elects_nobody() {
+    void a_vote_from_an_older_term_does_not_count() {
         mayVote();
         campaign();
         campaign();
@@ -96,7 +96,7 @@ final class VoteHandlerTest {
     }
 
     @Test
-    void a_promise_for_an_older_term_opens_none() {
+    void a_pre_vote_for_an_older_term_starts_no_election() {
         mayVote();
         campaign();
         timeOut();
@@ -129,7 +129,7 @@ final class VoteHandlerTest {
     }
 
     @Test
-    void only_the_leader_of_the_term_hands_over() {
+    void only_the_leader_of_the_current_term_can_transfer_leadership() {
         mayVote();
         step(new Event.LeaderSeen(1, 1));
         assertThat(receive(2, new TakeOver(1))).isEmpty();
@@ -139,7 +139,7 @@ final class VoteHandlerTest {
     }
 
     @Test
-    void whoever_receives_from_its_leader_does_not_even_learn_the_term_of_one_that_asks_for_votes() {
+    void a_follower_with_a_live_leader_ignores_vote_requests_and_their_term() {
         mayVote();
         step(new Event.LeaderSeen(1, 1));
         nowNanos = 599 * MILLIS;
@@ -151,7 +151,7 @@ final class VoteHandlerTest {
     }
 
     @Test
-    void a_promise_a_vote_and_a_leader_push_the_own_candidacy_back_and_a_higher_term_does_not() {
+    void votes_and_leader_contact_postpone_the_election_deadline_but_a_higher_term_does_not() {
         mayVote();
         nowNanos = 590 * MILLIS;
         step(new Event.TermSeen(1, 1));

@@ -17,7 +17,7 @@ final class WalkTest {
 
     @ParameterizedTest
     @CsvSource({"3, 3", "5, 5", "5, 3", "4, 1"})
-    void whatever_happens_nothing_is_lost_and_the_members_agree_in_the_end(int members, int voters) {
+    void random_fault_histories_lose_nothing_and_converge(int members, int voters) {
         walk(members, voters, FEW_SEEDS);
     }
 
@@ -25,7 +25,7 @@ final class WalkTest {
     @ParameterizedTest
     @CsvSource({"3, 3", "5, 5", "5, 3", "4, 1"})
     @Tag("long")
-    void that_holds_in_many_histories(int members, int voters) {
+    void many_random_histories_with_transfers_and_reads_lose_nothing_and_converge(int members, int voters) {
         var deeds = walk(members, voters, SEEDS);
         assertThat(deeds.transfers()).isPositive();
         assertThat(deeds.confirmed()).isPositive();

@@ -170,7 +170,8 @@ public final class Job {
     /// Returns the result of `read` if its data is cached. Otherwise a step follows once that data has been loaded, or
     /// at the end of a wait that has begun before, so that one load is in progress at most.
     ///
-    /// This suits an event that must take effect in its own task and order, such as a member's message. The step then
+    /// This suits an event that must take effect in its own task and order, such as a member's message. The step
+    then
     /// handles the latest such event again.
     public <T, E extends Exception> Optional<T> readOrLoad(CachedReads.Read<T, E> read) throws E {
         try {

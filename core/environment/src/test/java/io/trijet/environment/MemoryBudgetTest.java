@@ -53,7 +53,7 @@ final class MemoryBudgetTest {
     }
 
     @Test
-    void connections_owe_no_more_than_their_loan_however_full_the_heap_is() {
+    void connections_never_have_to_return_more_than_they_borrowed() {
         budget.connections().set(1_900);
         assertThat(budget.overdueBytes()).isZero();
 

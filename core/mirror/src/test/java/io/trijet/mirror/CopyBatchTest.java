@@ -71,7 +71,7 @@ final class CopyBatchTest {
     }
 
     @Test
-    void a_copy_has_what_the_application_gave_the_original_and_says_where_it_is_from() {
+    void a_copy_has_the_originals_user_properties_and_its_origin() {
         var copy = copied(Map.of("KEYS", "k1", "TAGS", "t", "UNIQ_KEY", "unique", "colour", "green"));
         var all = new HashMap<String, String>();
         copy.forEach(all::put);
@@ -102,19 +102,19 @@ final class CopyBatchTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"DELAY", "TIMER_DELAY_MS", "TIMER_DELIVER_MS", "TRAN_MSG", "PGROUP", "INNER_MULTI_DISPATCH"})
-    void what_happened_to_the_original_does_not_happen_to_the_copy_again(String name) {
+    void delivery_state_properties_of_the_original_are_not_copied(String name) {
         assertThat(copied(Map.of(name, "5")).contains(name)).isFalse();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"-", "a/b/c", "a/b/x/1", "a/b/1/2/", "a/b/-1/2", "a b/c/1/2"})
-    void a_message_without_a_whole_mark_is_no_copy(String text) {
+    void a_message_with_an_incomplete_mark_is_not_a_copy(String text) {
         assertThat(CopyMark.of(message("orders", 0, new byte[1], MessageProperties.NONE.with(CopyMark.PLACE, text))))
                 .isEmpty();
     }
 
     @Test
-    void a_message_that_an_application_made_of_a_copy_with_all_its_properties_is_an_original() {
+    void a_copy_republished_to_another_topic_counts_as_an_original() {
         assertThat(CopyMark.of(message("invoices", 0, new byte[1], copied(Map.of()))))
                 .isEmpty();
     }
@@ -152,7 +152,7 @@ final class CopyBatchTest {
     }
 
     @Test
-    void properties_that_leave_no_room_for_the_mark_lose_their_largest() {
+    void the_largest_property_is_dropped_if_the_mark_does_not_fit() {
         var copy = copied(Map.of("small", "x", "large", "y".repeat(32_700)));
         assertThat(copy.get("small")).contains("x");
         assertThat(copy.get(CopyProperties.LEFT_OUT)).contains("1");
@@ -180,7 +180,7 @@ final class CopyBatchTest {
     }
 
     @Test
-    void a_body_that_cannot_be_unpacked_begins_another_send() throws IOException {
+    void a_body_that_cannot_be_decompressed_starts_a_new_batch() throws IOException {
         var plain = message(0, new byte[1]);
         for (var packed :
                 List.of(message(ZSTD, new byte[9]), message(ZLIB, new byte[9]), zipped(CopyBatch.MAX_BYTES + 1))) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class CopyIndexTest {
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(ints = {1, 2, 3, 4, 5})
-    void it_has_the_marks_of_the_latest_runs_and_none_from_before_a_truncation(int seed) {
+    void the_index_has_the_marks_of_the_latest_runs_and_none_from_before_a_truncation(int seed) {
         record Copy(int run, CopyMark mark) {}
         var random = new Random(seed);
         int maxRuns = 2 * seed - 1;

@@ -83,7 +83,7 @@ final class MessageIdentityTest {
     }
 
     @Test
-    void a_consumed_copy_stands_only_for_its_own_original() {
+    void a_consumed_copy_marks_only_its_own_original_as_consumed() {
         var own = destination.store(key("Aa"));
         var other = destination.store(copied(lost.store(key("BB")), true));
         source.store(copied(own, true));

@@ -94,7 +94,7 @@ final class ProgressSearchTest {
         "baaaab, 4, 1, 5",
         "abab, 2, 2, 4"
     })
-    void a_group_goes_on_at_the_first_message_that_it_has_consumed_at_neither_site(
+    void a_group_resumes_at_the_first_message_that_it_has_consumed_at_neither_site(
             String letters, int ofA, int ofB, int expected) throws Exception {
         fill(letters);
         assertThat(nextOffset(0, ofA, ofB)).isEqualTo(expected);
@@ -119,14 +119,14 @@ final class ProgressSearchTest {
     }
 
     @Test
-    void a_group_is_never_put_back() throws Exception {
+    void a_groups_offset_is_never_moved_backwards() throws Exception {
         fill("abab");
         assertThat(nextOffset(3, 0, 0)).isEqualTo(3);
         assertThat(nextOffset(7, 2, 2)).isEqualTo(7);
     }
 
     @Test
-    void a_group_that_is_held_goes_on_once_it_has_consumed_the_late_copy_at_the_source() throws Exception {
+    void a_group_waits_at_a_late_copy_until_it_has_consumed_it_at_the_source() throws Exception {
         fill("axa");
         assertThat(nextOffset(0, 2, 0)).isEqualTo(1);
         consumedAtSource.add(entry(1, 1, Optional.of(new CopyMark("m", "destination", 0, 1))));
@@ -134,7 +134,7 @@ final class ProgressSearchTest {
     }
 
     @Test
-    void it_finds_what_reading_the_whole_queue_finds() throws Exception {
+    void the_search_matches_a_full_scan_of_the_queue() throws Exception {
         var random = new Random(1);
         var letters = "aaaaaaaaabbyyyyyyyxz";
         for (int length = 1; length <= 300; length++) {
@@ -166,7 +166,7 @@ final class ProgressSearchTest {
     }
 
     @Test
-    void what_the_index_has_forgotten_is_read() throws Exception {
+    void entries_evicted_from_the_index_are_read_from_the_queue() throws Exception {
         fill("ab".repeat(CopyIndex.MAX_RUNS.standard()));
         for (var entry : queue) copies.add(entry.offset(), entry.mark().orElseThrow());
         assertThat(copies.at(CopyIndex.MAX_RUNS.standard() - 1)).isEmpty();

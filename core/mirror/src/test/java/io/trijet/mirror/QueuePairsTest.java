@@ -22,7 +22,7 @@ final class QueuePairsTest {
     }
 
     @Test
-    void queues_keep_their_numbers_and_brokers_their_order() {
+    void queues_are_paired_by_id_and_brokers_by_order() {
         assertThat(extended("", queues(2, "a", "b", "c"), queues(2, "x", "y"))).isEqualTo("a>x:0,1;b>y:0,1;c>x:0,1");
         assertThat(QueuePairs.parse("a>x:0,1;b>y:1,0").of(new MessageQueue("orders", "b", 0)))
                 .contains(new MessageQueue("orders", "y", 1));
@@ -43,12 +43,12 @@ final class QueuePairsTest {
     }
 
     @Test
-    void what_is_no_pair_is_left_out() {
+    void malformed_pairs_are_skipped() {
         assertThat(QueuePairs.parse("nonsense;a>x:0,,1;b>y:99999999999;c>z:2")).hasToString("c>z:2");
     }
 
     @Test
-    void a_pattern_has_names_with_stars() {
+    void a_name_pattern_supports_wildcards() {
         var pattern = NamePattern.of("orders, audit-*,*.log");
         assertThat(List.of("orders", "audit-", "audit-eu", "x.log")).allMatch(pattern::matches);
         assertThat(List.of("order", "orders2", "xlog", "")).noneMatch(pattern::matches);

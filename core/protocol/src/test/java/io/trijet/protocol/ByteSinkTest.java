@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ByteSinkTest {
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(ints = {1, 2, 3, 4, 5})
-    void it_holds_what_a_large_buffer_holds(int seed) {
+    void a_byte_sink_behaves_like_a_large_byte_buffer(int seed) {
         var random = new Random(seed);
         for (int capacity = 0; capacity < 20; capacity++) {
             var sink = new ByteSink(capacity);

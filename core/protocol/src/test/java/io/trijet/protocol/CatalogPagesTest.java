@@ -76,7 +76,7 @@ final class CatalogPagesTest {
     }
 
     @Test
-    void an_answer_without_a_body_is_no_empty_table() {
+    void a_response_without_a_body_is_malformed_and_not_an_empty_table() {
         var none = new Frame(
                 HeaderEncoding.JSON, 0, Language.JAVA, FrameCodec.VERSION, 0, 0, null, Fields.NONE, Response.NO_BODY);
         assertThatThrownBy(() -> new CatalogPages(CatalogPages.Table.TOPICS).add(none))

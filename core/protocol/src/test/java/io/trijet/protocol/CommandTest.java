@@ -81,7 +81,7 @@ final class CommandTest {
 
     @ParameterizedTest
     @EnumSource(SerializeType.class)
-    void sends_of_every_form_are_the_same_request(SerializeType type) throws Exception {
+    void all_send_request_codes_decode_to_the_same_request(SerializeType type) throws Exception {
         var longForm = sendHeader();
         var shortForm = SendMessageRequestHeaderV2.createSendMessageRequestHeaderV2(longForm);
         var send = (Request.Send) decode(RequestCode.SEND_MESSAGE_V2, shortForm, type);
@@ -110,7 +110,7 @@ final class CommandTest {
     }
 
     @Test
-    void each_required_field_of_a_send_is_missed_by_name() {
+    void a_missing_required_field_of_a_send_is_named_in_the_error() {
         for (char missing = 'a'; missing <= 'h'; missing++) {
             var fields = Fields.builder();
             for (char name = 'a'; name <= 'h'; name++) if (name != missing) fields.add(Character.toString(name), 1);
@@ -123,7 +123,7 @@ final class CommandTest {
 
     @ParameterizedTest
     @EnumSource(SerializeType.class)
-    void pulls_are_read(SerializeType type) throws Exception {
+    void pull_requests_are_decoded(SerializeType type) throws Exception {
         var header = new PullMessageRequestHeader();
         header.setConsumerGroup("cg");
         header.setTopic("T");
@@ -151,7 +151,7 @@ final class CommandTest {
 
     @ParameterizedTest
     @EnumSource(SerializeType.class)
-    void offsets_are_asked_and_reported(SerializeType type) throws Exception {
+    void offset_queries_and_updates_are_decoded(SerializeType type) throws Exception {
         var query = new QueryConsumerOffsetRequestHeader();
         query.setConsumerGroup("cg");
         query.setTopic("T");
@@ -184,7 +184,7 @@ final class CommandTest {
 
     @ParameterizedTest
     @EnumSource(SerializeType.class)
-    void the_rest_of_what_clients_ask_is_read(SerializeType type) throws Exception {
+    void the_remaining_client_requests_are_decoded(SerializeType type) throws Exception {
         var back = new ConsumerSendMsgBackRequestHeader();
         back.setOffset(4096L);
         back.setGroup("cg");
@@ -224,7 +224,7 @@ final class CommandTest {
     }
 
     @Test
-    void what_tools_ask_is_read() throws Exception {
+    void admin_tool_requests_are_decoded() throws Exception {
         var topic = new CreateTopicRequestHeader();
         topic.setTopic("T");
         topic.setDefaultTopic("TBW102");
@@ -263,7 +263,7 @@ final class CommandTest {
     }
 
     @Test
-    void codes_are_those_of_rocketmq_and_no_others() throws Exception {
+    void request_codes_match_those_of_rocketmq() throws Exception {
         assertThat(Command.of(9999)).isEmpty();
         assertThat(Command.of(-1)).isEmpty();
         for (var command : Command.all()) {
@@ -275,7 +275,7 @@ final class CommandTest {
     }
 
     @Test
-    void a_body_that_is_no_json_rejects_the_request_with_a_sentence() {
+    void a_request_without_its_json_body_is_rejected_with_its_code_in_the_error() {
         assertThatThrownBy(() -> read(frame(34, Fields.NONE)))
                 .isInstanceOf(InvalidRequestException.class)
                 .hasMessageContaining("request 34");

@@ -42,7 +42,7 @@ final class FieldsTest {
                 "-9223372036854775809",
                 "99999999999999999999"
             })
-    void what_is_no_number_is_rejected_naming_the_field(String text) {
+    void a_non_numeric_field_is_rejected_by_name(String text) {
         var reader = Fields.of("queueOffset", text);
         assertThatThrownBy(() -> reader.number("queueOffset"))
                 .isInstanceOf(InvalidRequestException.class)

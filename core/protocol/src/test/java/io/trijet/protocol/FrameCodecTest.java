@@ -67,7 +67,7 @@ final class FrameCodecTest {
 
     @ParameterizedTest
     @EnumSource(SerializeType.class)
-    void what_official_classes_write_is_read(SerializeType type) throws Exception {
+    void frames_encoded_by_rocketmq_are_decoded(SerializeType type) throws Exception {
         var random = new Random(20261123);
         for (int i = 0; i < 500; i++) {
             var command = RemotingCommand.createRequestCommand(random.nextInt(30_000), new HeartbeatRequestHeader());
@@ -96,7 +96,7 @@ final class FrameCodecTest {
 
     @ParameterizedTest
     @EnumSource(HeaderEncoding.class)
-    void what_we_write_official_classes_read(HeaderEncoding encoding) throws Exception {
+    void rocketmq_decodes_our_frames(HeaderEncoding encoding) throws Exception {
         var random = new Random(7);
         for (int i = 0; i < 500; i++) {
             var fields = Fields.builder();
@@ -133,7 +133,7 @@ final class FrameCodecTest {
     }
 
     @Test
-    void java_clients_are_answered_in_binary_and_others_in_their_own_encoding() throws Exception {
+    void java_clients_get_binary_responses_and_others_their_own_encoding() throws Exception {
         var answer = Response.reject(ResponseCode.TOPIC_NOT_EXIST, "no such topic");
         assertThat(encodingOfAnswer(HeaderEncoding.JSON, Language.JAVA, 513, answer))
                 .isEqualTo(HeaderEncoding.ROCKETMQ);
@@ -160,7 +160,7 @@ final class FrameCodecTest {
     }
 
     @Test
-    void a_head_announces_the_body_that_follows_it() throws Exception {
+    void a_response_head_followed_by_its_body_equals_the_whole_frame() throws Exception {
         var request = Official.frame(hex(ROUTE_BINARY));
         var body = MemorySegment.ofArray("messages".getBytes(UTF_8));
         var whole = FrameCodec.encodeResponse(request, Response.ok(body));
@@ -180,7 +180,7 @@ final class FrameCodecTest {
     }
 
     @Test
-    void a_push_is_json_and_one_way_if_it_says_so() throws Exception {
+    void a_push_is_encoded_as_a_one_way_json_request() throws Exception {
         var command = Official.decode(FrameCodec.encodePush(Push.consumerIdsChanged("g"), 3));
         assertThat(command.getCode()).isEqualTo(40);
         assertThat(command.isOnewayRPC()).isTrue();

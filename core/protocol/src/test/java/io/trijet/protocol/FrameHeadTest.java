@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class FrameHeadTest {
     @ParameterizedTest
     @EnumSource(HeaderEncoding.class)
-    void a_frame_with_very_large_properties_reports_who_sent_it(HeaderEncoding encoding) {
+    void the_head_of_a_frame_with_oversized_properties_is_still_readable(HeaderEncoding encoding) {
         for (int bytes : new int[] {Limits.DEFAULT.headerBytes(), 5 << 20}) {
             var frame = frame(encoding, Fields.of("i", "key\u0001" + "x".repeat(bytes)), Frame.ONE_WAY);
             assertRejected(frame);
@@ -30,7 +30,7 @@ final class FrameHeadTest {
 
     @ParameterizedTest
     @EnumSource(HeaderEncoding.class)
-    void a_frame_with_too_many_fields_reports_who_sent_it(HeaderEncoding encoding) {
+    void the_head_of_a_frame_with_too_many_fields_is_still_readable(HeaderEncoding encoding) {
         var fields = Fields.builder();
         for (int i = 0; i <= Limits.DEFAULT.headerFields(); i++) fields.add("f" + i, i);
         var frame = frame(encoding, fields.build(), 0);
@@ -45,7 +45,7 @@ final class FrameHeadTest {
                 "{\"code\":310,\"extFields\":{\"a\":\"\\q\"},\"opaque\":7}",
                 "{\"remark\":\"\\uzzzz\",\"opaque\":7,\"code\":310}"
             })
-    void a_header_with_a_wrong_field_reports_who_sent_it(String header) {
+    void the_head_of_a_frame_with_an_invalid_field_is_still_readable(String header) {
         var frame = Frames.json(header);
         assertRejected(frame);
         assertThat(FrameHead.read(frame).orElseThrow().opaque()).isEqualTo(7);
@@ -62,12 +62,12 @@ final class FrameHeadTest {
                 "{\"code\":310,\"opaque\":7,\"extFields\":{\"a\":\"b}}",
                 "{\"code\":310,\"opaque\":7"
             })
-    void a_header_that_leaves_a_doubt_names_nobody(String header) {
+    void an_ambiguous_header_yields_no_head(String header) {
         assertThat(FrameHead.read(Frames.json(header))).isEmpty();
     }
 
     @Test
-    void a_header_that_is_not_all_there_names_nobody() {
+    void a_truncated_header_yields_no_head() {
         assertThat(FrameHead.read(Frames.binary(new byte[12]))).isEmpty();
         assertThat(FrameHead.read(Frames.of(2, new byte[40], 0))).isEmpty();
         assertThat(FrameHead.read(MemorySegment.ofArray(new byte[7]))).isEmpty();
@@ -77,7 +77,7 @@ final class FrameHeadTest {
     }
 
     @Test
-    void a_message_is_rejected_as_illegal_and_anything_else_as_wrong() {
+    void a_send_is_rejected_as_an_illegal_message_and_a_pull_as_an_invalid_parameter() {
         var send = new Frame(
                 HeaderEncoding.JSON,
                 RequestCode.SEND_MESSAGE_V2,
@@ -105,7 +105,7 @@ final class FrameHeadTest {
 
     /// Else a header just below the limit could not be handed over to another node.
     @Test
-    void a_header_with_escapes_is_no_longer_when_it_is_written_again() throws Exception {
+    void reencoding_a_header_with_escapes_keeps_its_length() throws Exception {
         var header = "{\"code\":310,\"extFields\":{\"i\":\"" + "\\n\\t\\r\\b\\f\\\"\\\\\\u0001".repeat(1_000)
                 + "\"},\"flag\":0,\"language\":\"JAVA\",\"opaque\":7,\"serializeTypeCurrentRPC\":\"JSON\",\"version\":513}";
         var frame = FrameCodec.decode(Frames.json(header), Limits.DEFAULT);

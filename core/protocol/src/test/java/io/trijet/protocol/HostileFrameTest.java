@@ -98,7 +98,7 @@ final class HostileFrameTest {
     }
 
     @Test
-    void the_word_and_the_length_must_agree_with_what_is_there() {
+    void frame_length_header_length_and_encoding_are_validated() {
         assertMalformed(MemorySegment.ofArray(new byte[7]), "too short");
         assertMalformed(Frames.of(2, "{}".getBytes(UTF_8), 0), "unknown header encoding 2");
         var frame = ByteBuffer.allocate(16).putInt(12).putInt(100);
@@ -111,7 +111,7 @@ final class HostileFrameTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void whatever_the_bytes_decoding_ends_in_a_frame_or_a_sentence(long seed) {
+    void mutated_bytes_decode_to_a_frame_or_fail_with_an_error_message(long seed) {
         var random = new Random(seed);
         var samples = samples();
         for (int i = 0; i < 20_000; i++) {

@@ -69,7 +69,7 @@ class KeyPlacementTest {
     }
 
     @Test
-    void a_text_that_is_no_queue_set_is_not_parsed() {
+    void a_malformed_queue_set_is_rejected() {
         for (var text : List.of("", "a", "=4", "a=0", "a=-1", "a=4,", "a=99999999999"))
             assertThat(QueueSet.parse(text)).as(text).isEmpty();
     }

@@ -12,7 +12,7 @@ final class NamesTest {
     private static final Limits LIMITS = Limits.DEFAULT;
 
     @Test
-    void every_character_is_judged_as_officially() {
+    void topic_characters_are_validated_as_in_rocketmq() {
         for (char c = 0; c < 256; c++) {
             var topic = "a" + c;
             assertThat(NameRules.validateTopic(topic, LIMITS).isEmpty())
@@ -23,7 +23,7 @@ final class NamesTest {
     }
 
     @Test
-    void names_are_as_long_as_their_limits() {
+    void topic_and_group_names_are_limited_in_length() {
         assertThat(NameRules.validateTopic("t".repeat(127), LIMITS)).isEmpty();
         assertThat(NameRules.validateTopic("t".repeat(128), LIMITS))
                 .get()

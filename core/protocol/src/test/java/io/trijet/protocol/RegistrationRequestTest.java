@@ -54,7 +54,7 @@ final class RegistrationRequestTest {
     }
 
     @Test
-    void a_damaged_or_compressed_one_is_rejected() {
+    void a_damaged_or_compressed_registration_is_rejected() {
         assertThatThrownBy(() -> read(false, 1)).hasMessageContaining("checksum does not match");
         assertThatThrownBy(() -> read(true, 0)).hasMessageContaining("compressedRegister = false");
     }

@@ -127,7 +127,7 @@ final class RequestAccessTest {
     }
 
     @Test
-    void each_request_is_for_those_who_may_send_it() throws Exception {
+    void each_command_is_allowed_to_exactly_the_expected_roles() throws Exception {
         var table = new TreeMap<String, String>();
         for (var command : Command.all()) {
             var needed = command.needs(request(command), CLUSTER);

@@ -40,7 +40,7 @@ final class RequestSignatureTest {
 
     @ParameterizedTest
     @ValueSource(strings = {JSON, BINARY})
-    void what_the_official_client_signs_is_accepted(String hex) throws Exception {
+    void a_request_signed_by_the_official_client_is_accepted(String hex) throws Exception {
         assertThat(TEAM_A.matches(frame(hex))).isTrue();
         assertThat(new RequestSignature("another").matches(frame(hex))).isFalse();
     }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /// Acknowledgements: when a producer is told that its message is safe, and when it does not wait for that.
 final class AcknowledgementTest {
     @Test
-    void a_freshly_formatted_cluster_leads_at_once_and_acknowledges_what_a_replica_has() {
+    void a_new_cluster_acknowledges_messages_once_a_second_replica_has_them() {
         var cluster = ReplicatedShard.running(1, ReplicationMode.SYNC, 3);
         cluster.sendSafely(0, 10);
         cluster.awaitInSync(0);
@@ -20,7 +20,7 @@ final class AcknowledgementTest {
     }
 
     @Test
-    void without_a_live_replica_sync_stores_only_and_acknowledges_once_one_has_it() {
+    void sync_mode_stores_without_acknowledging_until_a_replica_is_back() {
         var cluster = new ReplicatedShard(2, ReplicationMode.SYNC, 2);
         cluster.member(0).start();
         cluster.run(SECOND);
@@ -84,7 +84,7 @@ final class AcknowledgementTest {
     }
 
     @Test
-    void async_acknowledges_alone() {
+    void async_mode_acknowledges_without_a_replica() {
         var cluster = new ReplicatedShard(6, ReplicationMode.ASYNC, 2);
         cluster.member(0).start();
         cluster.run(SECOND);
@@ -112,7 +112,7 @@ final class AcknowledgementTest {
     }
 
     @Test
-    void a_follower_is_notified_at_once_what_is_safe_when_nothing_else_is_under_way() {
+    void an_idle_follower_is_notified_of_the_safe_end_at_once() {
         var cluster = ReplicatedShard.running(13, ReplicationMode.SYNC, 2);
         for (int i = 0; i < 20; i++) {
             cluster.sendSafely(0, 1);
@@ -129,7 +129,7 @@ final class AcknowledgementTest {
     }
 
     @Test
-    void constant_traffic_carries_the_safe_end_and_costs_no_message_more() {
+    void under_constant_traffic_the_safe_end_needs_no_extra_messages() {
         var cluster = ReplicatedShard.running(14, ReplicationMode.SYNC, 2);
         var leader = cluster.member(0);
         long before = leader.count(ReplicationMetric.SAFE_ENDS_TOLD);
@@ -143,7 +143,7 @@ final class AcknowledgementTest {
     }
 
     @Test
-    void with_an_unflushed_log_written_counts_and_is_fsynced_now_and_then() {
+    void async_flush_acknowledges_before_the_fsync_and_fsyncs_later() {
         var cluster = new ReplicatedShard(8, ReplicationMode.SYNC, 2, FlushMode.ASYNC);
         cluster.startAll();
         cluster.awaitInSync(0);
@@ -157,7 +157,7 @@ final class AcknowledgementTest {
     }
 
     @Test
-    void a_leader_whose_own_disk_hangs_says_so_and_acknowledges_nothing() {
+    void a_leader_with_a_stalled_disk_reports_it_and_acknowledges_nothing() {
         var cluster = ReplicatedShard.running(9, ReplicationMode.ASYNC, 2);
         var leader = cluster.member(0);
         leader.disk().faults().stallUntil(cluster.world.nanos() + 10 * SECOND);
@@ -178,7 +178,7 @@ final class AcknowledgementTest {
     }
 
     @Test
-    void a_disk_that_fails_ends_the_member_and_what_waited_is_not_acknowledged() {
+    void a_failed_fsync_stops_the_member_and_pending_appends_are_not_acknowledged() {
         var cluster = ReplicatedShard.running(10, ReplicationMode.ASYNC, 2);
         var leader = cluster.member(0);
         leader.disk().faults().failFsyncs(name -> name.contains("group-0/log"), 1);
@@ -189,7 +189,7 @@ final class AcknowledgementTest {
     }
 
     @Test
-    void a_drained_leader_leaves_everything_on_its_replicas_and_is_down_at_once() {
+    void a_drained_leader_has_replicated_its_whole_log_and_is_reported_down_at_once() {
         var cluster = ReplicatedShard.running(11, ReplicationMode.ASYNC, 2);
         var leader = cluster.member(0);
         for (int i = 0; i < 50; i++) leader.send(1000);
@@ -220,7 +220,7 @@ final class AcknowledgementTest {
     }
 
     @Test
-    void a_leader_learns_from_its_follower_what_is_safe() {
+    void a_restarted_leader_learns_the_safe_end_from_its_follower() {
         var cluster = ReplicatedShard.running(8, ReplicationMode.SYNC, 2);
         cluster.run(2 * SECOND);
         cluster.sendSafely(0, 10);

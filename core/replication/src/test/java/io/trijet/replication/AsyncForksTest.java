@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class AsyncForksTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void a_master_on_an_older_copy_is_exposed_by_its_slave(boolean isRolledBack) throws IOException {
+    void a_slave_detects_that_its_master_was_rolled_back_and_a_fork_is_recorded(boolean isRolledBack) throws IOException {
         var cluster = ReplicatedShard.running(1, ReplicationMode.ASYNC, 2);
         var master = cluster.member(0);
         var copy = DiskSnapshot.of(master.disk());
@@ -31,7 +31,7 @@ final class AsyncForksTest {
     }
 
     @Test
-    void a_master_whose_loss_was_accepted_does_not_vouch_for_a_promotion() throws IOException {
+    void a_promotion_records_a_fork_if_the_master_was_rolled_back_with_accepted_loss() throws IOException {
         var cluster = ReplicatedShard.running(2, ReplicationMode.ASYNC, 2);
         var master = cluster.member(0);
         var copy = DiskSnapshot.of(master.disk());
@@ -61,7 +61,7 @@ final class AsyncForksTest {
     }
 
     @Test
-    void a_running_master_hands_over_without_a_fork_while_a_member_is_missing() {
+    void promoting_a_slave_of_a_live_master_causes_no_fork_although_a_member_is_missing() {
         var cluster = ReplicatedShard.running(4, ReplicationMode.ASYNC, 3);
         cluster.member(2).node.kill();
         cluster.sendSafely(0, 3);

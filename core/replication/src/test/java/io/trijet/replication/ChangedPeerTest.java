@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ChangedPeerTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void a_copy_that_is_restored_while_the_state_is_sent_keeps_its_log(boolean isRestored) throws IOException {
+    void a_replica_restored_during_a_snapshot_transfer_keeps_its_log(boolean isRestored) throws IOException {
         var cluster = withRetention();
         var member = cluster.member(2);
         long start = member.log().startPosition();
@@ -36,7 +36,7 @@ final class ChangedPeerTest {
     /// With enough missed messages, retention also passes the end of the returning log.
     @ParameterizedTest
     @ValueSource(ints = {0, 150})
-    void a_disk_that_returns_rejects_the_snapshot_for_its_empty_substitute(int missedCount) throws IOException {
+    void a_returning_disk_rejects_the_snapshot_meant_for_its_empty_replacement(int missedCount) throws IOException {
         var cluster = withRetention();
         var member = cluster.member(2);
         send(cluster, 50);
@@ -58,7 +58,7 @@ final class ChangedPeerTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void a_state_below_the_start_of_the_returning_log_is_rejected(boolean startsLater) throws IOException {
+    void a_snapshot_below_the_log_start_of_a_returning_disk_is_rejected(boolean startsLater) throws IOException {
         var cluster = withRetention();
         var member = cluster.member(2);
         send(cluster, 50);

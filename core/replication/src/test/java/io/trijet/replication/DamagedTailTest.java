@@ -51,7 +51,7 @@ final class DamagedTailTest {
     }
 
     @Test
-    void it_elects_no_leader_that_lacks_the_messages() throws IOException {
+    void a_damaged_tail_prevents_the_election_of_a_leader_that_lacks_the_messages() throws IOException {
         damageTheLeadersLastMessages();
         assertThat(leader.isLeading() || lagging.isLeading()).isFalse();
         assertThat(leader.view().trouble()).contains("damaged end", "trijet log accept");
@@ -64,7 +64,7 @@ final class DamagedTailTest {
     }
 
     @Test
-    void it_votes_once_an_operator_accepts_the_loss() throws IOException {
+    void a_member_with_a_damaged_tail_votes_once_an_operator_accepts_the_loss() throws IOException {
         damageTheLeadersLastMessages();
         leader.node.kill();
         assertThat(CommitLog.acceptLoss(shard(leader))).isTrue();
@@ -74,7 +74,7 @@ final class DamagedTailTest {
     }
 
     @Test
-    void it_counts_again_without_new_messages_if_the_leader_never_had_that_much() {
+    void tail_damage_beyond_the_leaders_end_is_cleared_without_new_messages() {
         long end = holder.log().end();
         holder.node.kill();
         shard(holder).directory("log").rot(segment(end), end % SEGMENT_BYTES + 31, 0);

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Promotions and restarts in `async` and `sync`: who leads afterwards, and what that may cost.
 final class PromotionTest {
     @Test
-    void a_live_leader_hands_over_without_losing_anything() {
+    void promoting_a_replica_of_a_live_leader_loses_nothing() {
         var cluster = ReplicatedShard.running(1, ReplicationMode.SYNC, 3);
         cluster.sendSafely(0, 5);
         for (int i = 0; i < 10; i++) cluster.member(0).send(500);
@@ -31,7 +31,7 @@ final class PromotionTest {
     }
 
     @Test
-    void a_replica_takes_over_from_a_dead_leader_and_fetches_what_only_another_has() {
+    void a_promoted_replica_first_fetches_the_records_that_only_another_replica_has() {
         var cluster = ReplicatedShard.running(2, ReplicationMode.SYNC, 3);
         cluster.network.cut(cluster.member(0).id(), cluster.member(1).id());
         cluster.sendSafely(0, 5);
@@ -52,7 +52,7 @@ final class PromotionTest {
     /// The term is saved before the fetched tail is fsynced.
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    void a_leader_that_lost_its_fetched_tail_does_not_replace_two_missing_members(int promoted) {
+    void a_promotion_is_rejected_if_the_leader_lost_its_fetched_tail_and_two_members_are_missing(int promoted) {
         var cluster = ReplicatedShard.running(2, ReplicationMode.SYNC, 4);
         cluster.network.cut(cluster.member(0).id(), cluster.member(1).id());
         cluster.network.cut(cluster.member(0).id(), cluster.member(3).id());
@@ -78,7 +78,7 @@ final class PromotionTest {
     /// A slave's safe end lags behind what its master has acknowledged.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void a_replaced_disk_counts_only_once_it_has_what_was_acknowledged_last(boolean knowsSafeEnd) {
+    void a_replaced_disk_counts_only_once_it_has_the_last_acknowledged_message(boolean knowsSafeEnd) {
         var cluster = ReplicatedShard.running(2, ReplicationMode.SYNC, 2);
         var master = cluster.member(0);
         var slave = cluster.member(1);
@@ -109,7 +109,7 @@ final class PromotionTest {
 
     /// Soak seed 2208.
     @Test
-    void a_former_leader_alone_is_rejected_since_the_others_may_have_gone_on_without_it() {
+    void promoting_a_former_leader_is_rejected_while_no_other_member_responds() {
         var cluster = ReplicatedShard.running(12, ReplicationMode.SYNC, 3);
         cluster.sendSafely(0, 3);
         cluster.member(0).node.kill();
@@ -152,7 +152,7 @@ final class PromotionTest {
     }
 
     @Test
-    void a_rejection_tells_incomplete_members_from_silent_ones() {
+    void a_rejected_promotion_distinguishes_incomplete_members_from_silent_ones() {
         var cluster = ReplicatedShard.running(3, ReplicationMode.SYNC, 3);
         cluster.sendSafely(0, 2);
         cluster.awaitInSync(0);
@@ -238,7 +238,7 @@ final class PromotionTest {
     }
 
     @Test
-    void async_cannot_know_the_loss_if_the_leader_responds_from_a_new_disk() {
+    void an_async_promotion_reports_unknown_loss_if_the_leader_has_a_new_disk() {
         var cluster = ReplicatedShard.running(5, ReplicationMode.ASYNC, 2);
         cluster.network.isolate(cluster.member(0).id());
         cluster.sendSafely(0, 4);
@@ -257,7 +257,7 @@ final class PromotionTest {
 
     /// Simulation seed 1004 in mode sync.
     @Test
-    void data_given_up_is_given_up_by_a_member_that_led_since_without_followers() {
+    void replicas_converge_after_a_lossy_promotion_and_a_term_without_followers() {
         var cluster = ReplicatedShard.running(6, ReplicationMode.SYNC, 3);
         cluster.network.cut(cluster.member(0).id(), cluster.member(1).id());
         cluster.sendSafely(0, 5);
@@ -289,7 +289,7 @@ final class PromotionTest {
     }
 
     @Test
-    void async_promotes_what_there_is_and_says_that_it_cannot_know_the_loss() {
+    void an_async_promotion_without_the_leader_succeeds_and_reports_unknown_loss() {
         var cluster = ReplicatedShard.running(5, ReplicationMode.ASYNC, 2);
         cluster.network.isolate(cluster.member(0).id());
         cluster.sendSafely(0, 4);
@@ -309,7 +309,7 @@ final class PromotionTest {
     }
 
     @Test
-    void async_hands_over_too() {
+    void an_async_promotion_with_a_live_leader_loses_nothing() {
         var cluster = ReplicatedShard.running(6, ReplicationMode.ASYNC, 2);
         for (int i = 0; i < 30; i++) cluster.member(0).send(1000);
         assertThat(cluster.promote(1, false)).isEqualTo(new PromoteOutcome.Promoted(2049, 0, 0));
@@ -347,7 +347,7 @@ final class PromotionTest {
     }
 
     @Test
-    void an_operators_word_is_enough_for_a_restarted_leader_that_one_other_member_vouches_for() {
+    void an_operator_can_promote_a_restarted_leader_once_one_other_member_responds() {
         var cluster = ReplicatedShard.running(9, ReplicationMode.SYNC, 3);
         cluster.sendSafely(0, 3);
         cluster.member(1).node.cutPower();
@@ -386,7 +386,7 @@ final class PromotionTest {
     }
 
     @Test
-    void an_unsafe_tail_of_an_old_leader_is_cut_and_kept() {
+    void the_unacknowledged_tail_of_an_old_leader_is_truncated_and_saved() {
         var cluster = ReplicatedShard.running(11, ReplicationMode.SYNC, 3);
         cluster.network.isolate(cluster.member(0).id());
         for (int i = 0; i < 3; i++) cluster.member(0).send(300);
@@ -464,7 +464,7 @@ final class PromotionTest {
     }
 
     @Test
-    void an_elected_replica_does_not_wait_for_the_dead_once_they_are_known_to_be() {
+    void a_promotion_does_not_wait_for_a_member_that_is_known_to_be_down() {
         var cluster = ReplicatedShard.running(16, ReplicationMode.SYNC, 3);
         cluster.member(0).node.kill();
         cluster.run(500 * MILLI);
@@ -474,7 +474,7 @@ final class PromotionTest {
     }
 
     @Test
-    void nothing_of_an_older_term_is_safe_before_the_terms_own_opening_is() {
+    void records_of_an_older_term_are_not_safe_before_the_new_terms_opening_record() {
         // Raft's figure 8, with operators in place of elections.
         var cluster = ReplicatedShard.running(17, ReplicationMode.SYNC, 3);
         var n0 = cluster.member(0);

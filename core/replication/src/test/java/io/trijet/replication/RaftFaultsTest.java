@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 final class RaftFaultsTest {
     /// Until the logs are known to be the same, what the leader says to be safe is not what is here.
     @Test
-    void a_former_leader_believes_nothing_safe_before_its_tail_is_cut() {
+    void a_former_leader_does_not_advance_its_safe_end_before_its_tail_is_truncated() {
         var cluster = ReplicatedShard.running(21, ReplicationMode.RAFT, 3);
         cluster.sendSafely(0, 3);
         var old = cluster.member(0);
@@ -47,7 +47,7 @@ final class RaftFaultsTest {
     }
 
     @Test
-    void a_former_leader_that_differs_below_the_logs_start_gets_a_checkpoint_and_loses_what_differs() {
+    void a_former_leader_that_diverged_below_the_leaders_log_start_gets_a_snapshot() {
         var cluster = ReplicatedShard.running(22, ReplicationMode.RAFT, 3);
         cluster.sendSafely(0, 3);
         var old = cluster.member(0);
@@ -75,7 +75,7 @@ final class RaftFaultsTest {
 
     /// What was sent long ago arrives when the log is far behind it.
     @Test
-    void a_late_checkpoint_changes_nothing() {
+    void a_late_snapshot_message_changes_nothing() {
         var cluster = ReplicatedShard.running(23, ReplicationMode.RAFT, 3);
         cluster.sendSafely(0, 10);
         cluster.awaitInSync(0);
@@ -101,7 +101,7 @@ final class RaftFaultsTest {
 
     /// One comparison of histories, one cut, and what is missing, however many records differ.
     @Test
-    void a_thousand_records_that_differ_cost_one_cut_and_a_few_round_trips() {
+    void a_thousand_diverged_records_cost_one_truncation_and_a_few_round_trips() {
         var cluster = ReplicatedShard.running(24, ReplicationMode.RAFT, 3);
         cluster.sendSafely(0, 3);
         var old = cluster.member(0);
@@ -175,7 +175,7 @@ final class RaftFaultsTest {
     }
 
     @Test
-    void a_member_that_its_shard_does_not_know_never_leads_by_itself() {
+    void a_wiped_member_that_starts_alone_stays_a_learner() {
         var cluster = ReplicatedShard.running(27, ReplicationMode.RAFT, 3);
         cluster.sendSafely(0, 3);
         for (var member : cluster.members) member.node.kill();
@@ -210,7 +210,7 @@ final class RaftFaultsTest {
 
     /// Nobody asks a follower, so it takes nothing in until there is room, and stays.
     @Test
-    void a_follower_without_a_byte_left_takes_nothing_in_until_there_is_room() {
+    void a_follower_with_a_full_disk_defers_appends_until_it_has_space() {
         var cluster = ReplicatedShard.running(27, ReplicationMode.RAFT, 3);
         var full = cluster.member(2);
         full.disk().limitFreeSpace(0);
@@ -236,7 +236,7 @@ final class RaftFaultsTest {
 
     /// Votes and terms need no room, and the opening of a term finds it in what is filled ahead.
     @Test
-    void with_every_disk_full_leaders_are_replaced() {
+    void leaders_are_still_elected_when_every_disk_is_full() {
         var cluster = ReplicatedShard.running(28, ReplicationMode.RAFT, 3);
         cluster.sendSafely(0, 10);
         for (int i = 0; i < 3; i++) cluster.member(i).disk().limitFreeSpace(0);
@@ -262,7 +262,7 @@ final class RaftFaultsTest {
 
     /// btrfs, ZFS: a vote needs room there.
     @Test
-    void where_changes_need_room_full_members_do_not_vote_stay_and_elect_once_there_is_room() {
+    void members_with_full_copy_on_write_disks_stay_up_and_elect_once_they_have_space() {
         var cluster = ReplicatedShard.running(31, ReplicationMode.RAFT, 3);
         for (int i = 0; i < 3; i++) cluster.member(i).disk().copyOnWrite();
         cluster.sendSafely(0, 10);
@@ -281,7 +281,7 @@ final class RaftFaultsTest {
     }
 
     @Test
-    void a_member_without_a_byte_left_learns_who_votes_and_stays() {
+    void a_member_with_a_full_disk_stays_up_and_learns_of_an_admitted_voter() {
         var cluster = ReplicatedShard.running(30, ReplicationMode.RAFT, 3);
         cluster.sendSafely(0, 10);
         var full = cluster.member(1);
@@ -303,7 +303,7 @@ final class RaftFaultsTest {
     }
 
     @Test
-    void a_member_that_must_cut_its_log_waits_until_there_is_room_to_keep_what_goes() {
+    void a_truncation_waits_for_disk_space_to_save_the_diverged_tail() {
         var cluster = ReplicatedShard.running(29, ReplicationMode.RAFT, 3);
         cluster.sendSafely(0, 10);
         var old = cluster.member(0);

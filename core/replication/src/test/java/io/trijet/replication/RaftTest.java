@@ -48,7 +48,7 @@ final class RaftTest {
     }
 
     @Test
-    void members_report_step_by_step_how_the_lead_went_over() {
+    void members_report_each_step_of_a_leader_change() {
         var cluster = ReplicatedShard.running(3, ReplicationMode.RAFT, 3);
         cluster.sendSafely(0, 5);
         cluster.member(0).node.kill();
@@ -147,7 +147,7 @@ final class RaftTest {
     }
 
     @Test
-    void leadership_is_handed_over_on_request() {
+    void leadership_is_transferred_on_request() {
         var cluster = ReplicatedShard.running(8, ReplicationMode.RAFT, 3);
         for (int i = 0; i < 50; i++) cluster.member(0).send(700);
         var outcome = cluster.transfer(0, 2);
@@ -169,7 +169,7 @@ final class RaftTest {
     }
 
     @Test
-    void a_transfer_to_whom_cannot_be_reached_is_given_up_and_the_leader_goes_on() {
+    void a_transfer_to_an_unreachable_member_is_rejected_and_the_leader_continues() {
         var cluster = ReplicatedShard.running(9, ReplicationMode.RAFT, 3);
         cluster.member(2).node.kill();
         cluster.run(SECOND);
@@ -182,7 +182,7 @@ final class RaftTest {
     }
 
     @Test
-    void who_wants_what_is_under_way_or_done_learns_how_it_ended() {
+    void a_repeated_transfer_request_gets_the_outcome_of_the_first() {
         var cluster = ReplicatedShard.running(8, ReplicationMode.RAFT, 3);
         var first = cluster.member(0).transfer(cluster.member(2).id());
         var second = cluster.member(0).transfer(cluster.member(2).id());
@@ -197,7 +197,7 @@ final class RaftTest {
     }
 
     @Test
-    void a_leader_whose_node_leads_too_much_hands_over_to_who_leads_least() {
+    void a_node_that_leads_too_many_shards_transfers_one_to_the_least_loaded_node() {
         var cluster = ReplicatedShard.running(8, ReplicationMode.RAFT, 3);
         cluster.led.put(cluster.member(0).id(), 3);
         cluster.led.put(cluster.member(1).id(), 1);
@@ -207,7 +207,7 @@ final class RaftTest {
     }
 
     @Test
-    void a_leader_keeps_what_nobody_else_could_lead_with_less() {
+    void a_leader_keeps_its_shard_if_a_transfer_would_not_improve_the_balance() {
         var cluster = ReplicatedShard.running(8, ReplicationMode.RAFT, 3);
         cluster.led.put(cluster.member(0).id(), 3);
         cluster.led.put(cluster.member(1).id(), 2);
@@ -218,7 +218,7 @@ final class RaftTest {
     }
 
     @Test
-    void the_preferred_member_gets_its_shard_back_once_it_has_settled() {
+    void the_preferred_member_regains_leadership_once_it_has_settled() {
         var cluster = ReplicatedShard.running(10, ReplicationMode.RAFT, 3);
         cluster.member(0).node.kill();
         cluster.await("another leader", 3 * SECOND, () -> cluster.leader() > 0);
@@ -229,7 +229,7 @@ final class RaftTest {
     }
 
     @Test
-    void a_leader_that_is_to_lead_nothing_hands_over_and_does_not_get_its_shard_back() {
+    void a_yielding_leader_transfers_leadership_and_regains_it_only_after_a_restart() {
         var cluster = ReplicatedShard.running(11, ReplicationMode.RAFT, 3);
         var yielding = cluster.member(0);
         cluster.led.put(cluster.member(1).id(), 1);
@@ -251,7 +251,7 @@ final class RaftTest {
     }
 
     @Test
-    void where_all_are_to_lead_nothing_somebody_leads() {
+    void a_shard_keeps_a_leader_when_all_members_are_yielding() {
         var cluster = ReplicatedShard.running(12, ReplicationMode.RAFT, 3);
         for (int each = 0; each < 3; each++) cluster.member(each).detector().yieldLeads();
         cluster.run(5 * SECOND);
@@ -259,7 +259,7 @@ final class RaftTest {
     }
 
     @Test
-    void a_leader_that_is_unfit_hands_over_and_gets_its_shard_back_once_it_is_fit() {
+    void an_unfit_leader_transfers_leadership_and_regains_it_once_it_is_fit() {
         var cluster = ReplicatedShard.running(13, ReplicationMode.RAFT, 3);
         var unfit = cluster.member(0).detector();
         unfit.yieldWhile("a", Optional.of("its disk is full"));
@@ -276,7 +276,7 @@ final class RaftTest {
     }
 
     @Test
-    void a_leaving_leader_hands_over_first() {
+    void a_draining_leader_transfers_leadership_first() {
         var cluster = ReplicatedShard.running(11, ReplicationMode.RAFT, 3);
         var drained = new ArrayList<Boolean>();
         cluster.member(0).lane().run(() -> cluster.member(0).replication().drain(() -> drained.add(true)));
@@ -322,7 +322,7 @@ final class RaftTest {
 
     /// It comes back at every moment between two of the leader's heartbeats.
     @Test
-    void a_wiped_member_is_not_admitted_for_what_its_former_disk_had() {
+    void a_wiped_member_is_admitted_only_once_its_new_disk_has_the_log() {
         for (int millis = 0; millis < 100; millis += 4) {
             var cluster = ReplicatedShard.running(millis, ReplicationMode.RAFT, 3);
             cluster.sendSafely(0, 30);
@@ -341,7 +341,7 @@ final class RaftTest {
     }
 
     @Test
-    void only_a_leader_that_receives_from_a_majority_is_sure_that_it_leads() {
+    void only_a_leader_in_contact_with_a_majority_confirms_its_leadership() {
         var cluster = ReplicatedShard.running(13, ReplicationMode.RAFT, 3);
         var heard = new ArrayList<String>();
         ask(cluster, 0, heard);
@@ -377,7 +377,7 @@ final class RaftTest {
     }
 
     @Test
-    void what_is_written_while_two_shipments_are_under_way_goes_together() {
+    void records_written_while_two_appends_are_in_flight_are_batched() {
         var cluster = ReplicatedShard.running(16, ReplicationMode.RAFT, 3);
         var far = LinkQuality.PERFECT.withDelay(20 * MILLI, 20 * MILLI);
         for (int other = 1; other < 3; other++)
@@ -398,7 +398,7 @@ final class RaftTest {
     }
 
     @Test
-    void a_chunks_worth_does_not_wait_for_what_is_under_way() {
+    void a_full_chunk_is_sent_without_waiting_for_appends_in_flight() {
         var cluster = ReplicatedShard.running(17, ReplicationMode.RAFT, 3);
         var far = LinkQuality.PERFECT.withDelay(200 * MILLI, 200 * MILLI);
         cluster.network.quality(cluster.member(0).id(), cluster.member(1).id(), far);
@@ -416,7 +416,7 @@ final class RaftTest {
     }
 
     @Test
-    void a_leader_whose_disk_is_stuck_gives_its_shard_away() {
+    void a_leader_whose_disk_is_stalled_is_replaced() {
         var cluster = ReplicatedShard.running(15, ReplicationMode.RAFT, 3);
         cluster.member(0).disk().faults().stallUntil(cluster.world.nanos() + 8 * SECOND);
         cluster.member(0).send(100);
@@ -425,7 +425,7 @@ final class RaftTest {
     }
 
     @Test
-    void a_member_that_was_away_has_caught_up_once_it_has_what_it_missed() {
+    void a_returning_member_reports_caught_up_once_it_has_the_records_that_it_missed() {
         var cluster = ReplicatedShard.running(16, ReplicationMode.RAFT, 3);
         assertThat(cluster.member(2).view().hasCaughtUp()).isTrue();
         cluster.member(2).node.kill();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /// back.
 final class RollbackTest {
     @Test
-    void a_restored_backup_does_not_make_up_a_majority_without_what_it_confirmed() throws IOException {
+    void a_member_restored_from_a_backup_does_not_count_towards_a_majority() throws IOException {
         var cluster = ReplicatedShard.running(1, ReplicationMode.RAFT, 3);
         cluster.sendSafely(0, 5);
         cluster.member(1).node.kill();
@@ -42,7 +42,7 @@ final class RollbackTest {
     /// Its process goes on after the snapshot, so its run is the same: what gives it away is how far it had
     /// come.
     @Test
-    void a_volume_that_was_rolled_back_is_noticed_by_what_the_others_received_since() throws IOException {
+    void a_rolled_back_volume_is_detected_and_does_not_count_towards_a_majority() throws IOException {
         var cluster = ReplicatedShard.running(2, ReplicationMode.RAFT, 3);
         cluster.sendSafely(0, 5);
         var snapshot = DiskSnapshot.of(cluster.member(1).disk());
@@ -63,7 +63,7 @@ final class RollbackTest {
     }
 
     @Test
-    void a_member_that_restarted_often_while_others_were_away_is_no_older_copy() {
+    void frequent_restarts_during_a_partition_are_not_mistaken_for_a_rollback() {
         var cluster = ReplicatedShard.running(3, ReplicationMode.RAFT, 3);
         cluster.network.isolate(cluster.member(2).id());
         for (int round = 0; round < 5; round++) {
@@ -80,7 +80,7 @@ final class RollbackTest {
     /// Snapshots that were not taken at the same moment: only the last one has forgotten nothing. An operator
     /// who has nothing younger says so.
     @Test
-    void copies_of_a_whole_cluster_lead_again_once_an_operator_accepts_what_they_lack() throws IOException {
+    void a_cluster_restored_from_disk_copies_elects_a_leader_once_the_loss_is_accepted() throws IOException {
         var cluster = ReplicatedShard.running(4, ReplicationMode.RAFT, 3);
         var copies = new DiskSnapshot[3];
         for (int i = 0; i < 3; i++) {

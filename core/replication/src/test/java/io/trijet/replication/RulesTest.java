@@ -40,7 +40,7 @@ final class RulesTest {
         "3072, 2049, true,  2048, false",
         "2049, 2049, false, 0,    true"
     })
-    void a_promise_is_given(long known, long term, boolean byOperator, long from, boolean expected) {
+    void a_request_to_open_a_term_is_granted_according_to_the_promise_rule(long known, long term, boolean byOperator, long from, boolean expected) {
         assertThat(PromiseRule.grants(known, new MemberMessage.OpenTerm(term, byOperator, from)))
                 .isEqualTo(expected);
     }
@@ -63,7 +63,7 @@ final class RulesTest {
         "ASYNC, OPERATOR,                'n2',    true,  true,  go",
         "ASYNC, OPERATOR,                'n0 n2', true,  true,  may lose"
     })
-    void a_term_may_be_opened(
+    void the_promotion_rule_waits_rejects_or_proceeds_according_to_the_missing_members(
             ReplicationMode mode, Cause cause, String missing, boolean isLeaderHere, boolean isOver, String expected) {
         var absent = missing.isBlank()
                 ? List.<NodeId>of()
@@ -95,7 +95,7 @@ final class RulesTest {
         "true,  false, 0,   -1,  'bad disk', SUSPECT, bad disk",
         "true,  false, 900, -1,  'bad disk', DOWN,    silent"
     })
-    void a_members_health_is(
+    void member_health_follows_from_silence_broken_connections_and_reported_trouble(
             boolean heard,
             boolean left,
             long silentMillis,
@@ -110,7 +110,7 @@ final class RulesTest {
     }
 
     @Test
-    void a_disk_is_stuck_once_nothing_was_fsynced_for_too_long_while_awake() {
+    void a_disk_is_stalled_after_too_long_without_an_fsync_unless_the_lane_itself_paused() {
         var watch = new DiskStallDetector(2_000, 100);
         assertThat(watch.isStuck(50, 0, 0)).isFalse();
         long now = 0;
@@ -123,7 +123,7 @@ final class RulesTest {
     }
 
     @Test
-    void a_membership_that_makes_no_sense_is_rejected() {
+    void an_invalid_membership_is_rejected() {
         var n0 = new NodeId("n0");
         var n1 = new NodeId("n1");
         var none = new TreeMap<NodeId, String>();
@@ -140,7 +140,7 @@ final class RulesTest {
     }
 
     @Test
-    void limits_that_make_no_sense_are_rejected() {
+    void invalid_shipping_and_detector_limits_are_rejected() {
         assertThatThrownBy(() -> new ReplicationConfig.Shipping(4095, 8192, 8192))
                 .hasMessage("chunk-bytes must be at least 4096, was 4095");
         assertThatThrownBy(() -> new ReplicationConfig.Shipping(4096, 4095, 8192))

@@ -25,7 +25,7 @@ final class StandaloneTest {
     }
 
     @Test
-    void unflushed_it_acknowledges_what_is_written_and_a_kill_loses_nothing() {
+    void with_async_flush_a_process_kill_loses_no_acknowledged_message() {
         var cluster = new ReplicatedShard(2, ReplicationMode.SINGLE, 1, FlushMode.ASYNC);
         cluster.member(0).start();
         cluster.sendSafely(0, 10);
@@ -48,7 +48,7 @@ final class StandaloneTest {
     }
 
     @Test
-    void modes_and_members_must_fit() {
+    void a_mode_that_does_not_support_the_member_count_is_rejected() {
         assertThatThrownBy(() -> new ReplicatedShard(4, ReplicationMode.SINGLE, 2).startAll())
                 .hasMessageContaining("mode SINGLE does not support 2 members");
         assertThatThrownBy(() -> new ReplicatedShard(5, ReplicationMode.SYNC, 1).startAll())
@@ -56,7 +56,7 @@ final class StandaloneTest {
     }
 
     @Test
-    void async_alone_works_and_leads_again_by_itself() {
+    void a_single_async_member_leads_again_after_a_restart() {
         var cluster = new ReplicatedShard(6, ReplicationMode.ASYNC, 1);
         cluster.startAll();
         cluster.sendSafely(0, 2);

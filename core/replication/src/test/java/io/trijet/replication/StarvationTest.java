@@ -30,7 +30,7 @@ final class StarvationTest {
     /// The preferred leader was silent for a second, again and again: it is only given its group back when it
     /// is calm.
     @Test
-    void a_shard_is_not_given_back_to_a_member_that_will_lose_it_again() {
+    void leadership_does_not_return_to_a_preferred_member_that_keeps_pausing() {
         var cluster = ReplicatedShard.running(220, ReplicationMode.RAFT, 3);
         cluster.run(5 * SECOND);
         for (int i = 0; i < 60; i++) {

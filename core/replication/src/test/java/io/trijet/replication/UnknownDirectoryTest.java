@@ -27,7 +27,7 @@ final class UnknownDirectoryTest {
     static final LogPoint ORIGIN = new LogPoint(0, 0, ReplicatedShard.IDENTITY.chainSeed());
 
     @Test
-    void a_node_that_is_no_member_gets_no_answer() {
+    void a_hello_from_a_non_member_gets_no_response() {
         var cluster = ReplicatedShard.running(1, ReplicationMode.SYNC, 2);
         var stranger = new SimulatedNode(cluster.world, cluster.network, new NodeId("n9"));
         var heard = listen(stranger);
@@ -62,7 +62,7 @@ final class UnknownDirectoryTest {
     }
 
     @Test
-    void another_protocol_mode_name_or_number_is_rejected() {
+    void messages_with_another_protocol_mode_or_node_identity_are_rejected_and_counted() {
         var cluster = withSilentN1(3);
         var node = cluster.member(1).node;
         node.start();
@@ -88,7 +88,7 @@ final class UnknownDirectoryTest {
     }
 
     @Test
-    void acknowledgements_without_a_hello_of_an_old_term_or_link_or_beyond_what_was_sent_do_not_count() {
+    void acknowledgements_without_a_hello_or_with_a_wrong_term_or_link_do_not_count() {
         var cluster = withSilentN1(4);
         var leader = cluster.member(0);
         var node = cluster.member(1).node;
@@ -111,7 +111,7 @@ final class UnknownDirectoryTest {
     }
 
     @Test
-    void what_was_never_sent_cannot_be_acknowledged() {
+    void an_acknowledgement_beyond_the_sent_position_is_malformed() {
         var cluster = ReplicatedShard.running(5, ReplicationMode.SYNC, 2);
         var leader = cluster.member(0);
         cluster.network.cutOneWay(leader.id(), cluster.member(1).id());
@@ -149,7 +149,7 @@ final class UnknownDirectoryTest {
     }
 
     @Test
-    void an_append_of_an_older_term_is_not_taken() {
+    void an_append_from_an_older_term_is_rejected() {
         var cluster = ReplicatedShard.running(7, ReplicationMode.SYNC, 2);
         cluster.sendSafely(0, 1);
         assertThat(cluster.promote(1, false)).isInstanceOf(PromoteOutcome.Promoted.class);
@@ -165,7 +165,7 @@ final class UnknownDirectoryTest {
     }
 
     @Test
-    void only_its_opener_feeds_in_a_term() {
+    void only_the_member_that_opened_a_term_may_replicate_in_it() {
         var cluster = ReplicatedShard.running(8, ReplicationMode.SYNC, 3);
         cluster.sendSafely(0, 1);
         cluster.awaitInSync(0);
@@ -182,7 +182,7 @@ final class UnknownDirectoryTest {
     }
 
     @Test
-    void a_cut_below_what_is_safe_is_rejected_and_ends_the_member() {
+    void a_truncation_below_the_safe_end_is_rejected_and_stops_the_member() {
         var cluster = ReplicatedShard.running(9, ReplicationMode.SYNC, 3);
         cluster.sendSafely(0, 3);
         cluster.awaitInSync(0);
@@ -199,7 +199,7 @@ final class UnknownDirectoryTest {
     /// Found by the simulator: what was under way when the leader asked how this log stands came before its
     /// checkpoint.
     @Test
-    void a_checkpoint_for_a_log_that_has_caught_up_meanwhile_is_not_taken() throws IOException {
+    void a_snapshot_is_ignored_by_a_follower_that_has_caught_up() throws IOException {
         var cluster = ReplicatedShard.running(12, ReplicationMode.SYNC, 2);
         cluster.sendSafely(0, 3);
         cluster.awaitInSync(0);
@@ -216,7 +216,7 @@ final class UnknownDirectoryTest {
     }
 
     @Test
-    void other_bytes_at_the_same_term_and_position_end_the_member() {
+    void a_chain_mismatch_at_the_same_term_and_position_stops_the_member() {
         var cluster = ReplicatedShard.running(10, ReplicationMode.SYNC, 2);
         cluster.sendSafely(0, 1);
         cluster.awaitInSync(0);
@@ -231,7 +231,7 @@ final class UnknownDirectoryTest {
     }
 
     @Test
-    void damaged_records_from_a_leader_are_not_taken() throws IOException {
+    void damaged_records_from_a_leader_are_not_appended() throws IOException {
         var cluster = ReplicatedShard.running(11, ReplicationMode.SYNC, 2);
         cluster.sendSafely(0, 1);
         cluster.awaitInSync(0);

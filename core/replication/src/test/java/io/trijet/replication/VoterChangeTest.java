@@ -32,7 +32,7 @@ final class VoterChangeTest {
     }
 
     @Test
-    void three_become_five_and_stand_two_failures() {
+    void three_voters_grow_to_five_and_tolerate_two_failures() {
         var cluster = formedWith(3, 5);
         cluster.startAll();
         change(cluster, 0, 1, 2, 3, 4);
@@ -48,7 +48,7 @@ final class VoterChangeTest {
     }
 
     @Test
-    void a_leader_that_is_left_out_hands_over_and_its_machine_is_not_needed_any_more() {
+    void a_leader_removed_from_the_voters_transfers_leadership_and_is_no_longer_needed() {
         var cluster = formedWith(3, 4);
         cluster.startAll();
         int leader = cluster.leader();
@@ -66,7 +66,7 @@ final class VoterChangeTest {
     }
 
     @Test
-    void one_becomes_three_in_one_step_and_one_again() {
+    void one_voter_grows_to_three_in_one_step_and_shrinks_to_one_again() {
         var cluster = formedWith(1, 3);
         cluster.wantVoters(0, 1);
         cluster.member(1).start();
@@ -101,7 +101,7 @@ final class VoterChangeTest {
 
     /// Else acknowledgements would wait for its copy of the log.
     @Test
-    void who_is_not_in_sync_does_not_become_a_voter() {
+    void a_member_that_is_not_in_sync_does_not_become_a_voter() {
         var cluster = formedWith(3, 5);
         cluster.wantVoters(0, 1, 2, 3, 4);
         cluster.member(3).start();
@@ -170,7 +170,7 @@ final class VoterChangeTest {
     }
 
     @Test
-    void who_is_not_to_keep_the_log_deletes_its_copy_once_others_have_it_and_gets_it_again() {
+    void a_removed_voter_deletes_its_replica_and_refetches_it_when_it_is_added_again() {
         var cluster = formedWith(3, 5);
         cluster.startAll();
         cluster.await("all in sync", () -> cluster.isInSync(cluster.leader()));
@@ -197,7 +197,7 @@ final class VoterChangeTest {
     }
 
     @Test
-    void a_replica_on_a_full_disk_is_deleted_once_there_is_room_to_note_that() {
+    void a_replica_on_a_full_disk_is_deleted_once_there_is_space_to_record_the_deletion() {
         var cluster = formedWith(3, 5);
         cluster.startAll();
         cluster.await("all in sync", () -> cluster.isInSync(cluster.leader()));
@@ -218,7 +218,7 @@ final class VoterChangeTest {
 
     /// Until then the record may be cut off again, and the old voters would be needed.
     @Test
-    void no_copy_is_deleted_before_the_new_voters_are_safe() {
+    void no_replica_is_deleted_before_the_change_of_voters_is_committed() {
         var cluster = formedWith(3, 5);
         cluster.startAll();
         cluster.await("all in sync", () -> cluster.isInSync(cluster.leader()));
@@ -233,7 +233,7 @@ final class VoterChangeTest {
 
     /// A member that was cut off since before the change takes itself and those that gave up for a majority.
     @Test
-    void who_gave_up_its_copy_elects_nobody() {
+    void a_member_that_deleted_its_replica_does_not_vote() {
         var cluster = formedWith(3, 6);
         cluster.startAll();
         cluster.await("all in sync", () -> cluster.isInSync(cluster.leader()));
@@ -271,7 +271,7 @@ final class VoterChangeTest {
 
     /// It may be repeated after the leader has begun to send the log again.
     @Test
-    void a_late_order_to_delete_a_copy_means_nothing() {
+    void a_stale_request_to_delete_a_replica_is_ignored() {
         var cluster = formedWith(3, 3);
         cluster.await("all in sync", () -> cluster.isInSync(cluster.leader()));
         var leader = cluster.member(cluster.leader());

@@ -107,7 +107,7 @@ final class CancelledCallsTest {
 
     @ParameterizedTest
     @EnumSource
-    void they_stay_within_the_budget_while_the_leader_hangs(Large what) {
+    void cancelled_calls_stay_within_the_budget_while_the_leader_hangs(Large what) {
         var client = new TestClient(cluster, 1, "client").withStream();
         client.send(1);
         var request = request(what, client, TestClient.handle(client.receive().getFirst()));
@@ -125,7 +125,7 @@ final class CancelledCallsTest {
     }
 
     @Test
-    void they_stay_within_the_budget_while_a_commit_stalls_and_small_calls_are_still_admitted() {
+    void cancelled_calls_stay_within_the_budget_during_a_stall_and_small_calls_are_admitted() {
         var client = new TestClient(cluster, 0, "client").withStream();
         client.send(1);
         var message = client.receive().getFirst();

@@ -199,7 +199,7 @@ final class HandoverTest {
 
     @ParameterizedTest
     @EnumSource(names = {"PUSH", "ORDERED"})
-    void a_response_that_a_cut_link_swallows_is_taken_back_before_its_offer_lapses(Kind kind) {
+    void messages_whose_response_is_lost_on_a_cut_link_are_released_before_their_offer_lapses(Kind kind) {
         var worker = new TestClient(cluster, 1, "worker");
         var receive = beginWaiting(worker, join(kind));
         var cut = cluster.now();
@@ -213,7 +213,7 @@ final class HandoverTest {
     }
 
     @Test
-    void a_remoting_consumers_response_that_a_cut_link_swallows_is_taken_back() {
+    void messages_whose_remoting_response_is_lost_on_a_cut_link_are_released() {
         join(Kind.PUSH);
         var pop = Fields.of(
                 "consumerGroup",
@@ -250,7 +250,7 @@ final class HandoverTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void a_pop_that_a_leadership_transfer_interrupts_is_taken_back_before_its_offer_lapses(int node) {
+    void a_pop_that_a_leadership_transfer_interrupts_is_released_before_its_offer_lapses(int node) {
         var request = join(Kind.PUSH).setLongPollingTimeout(Times.duration(2000));
         rival.send(1);
         long slowNanos = Duration.ofMillis(150).toNanos();

@@ -57,7 +57,7 @@ final class NewGroupsTest {
 
     @ParameterizedTest
     @CsvSource({"0, orders, true", "1, orders, true", "2, orders, true", "1, orders jobs, false", "1, jobs, false"})
-    void it_is_ordered_if_it_subscribes_only_to_fifo_topics(int node, String topics, boolean wanted)
+    void a_new_group_is_ordered_if_it_subscribes_only_to_fifo_topics(int node, String topics, boolean wanted)
             throws IOException {
         var cluster = withFifoTopic(new SimulatedGrpcCluster());
 
@@ -82,7 +82,7 @@ final class NewGroupsTest {
     }
 
     @Test
-    void its_consumer_does_not_start_before_the_group_is_stored() throws IOException {
+    void a_consumer_does_not_start_before_its_new_group_is_stored() throws IOException {
         var cluster = withFifoTopic(new SimulatedGrpcCluster());
         cluster.node(0).machine().pause();
         cluster.node(2).machine().pause();

@@ -35,7 +35,7 @@ final class ReceiveAtTransferTest {
 
     @ParameterizedTest
     @CsvSource({"0, 1400", "0, 10000", "1, 100", "1, 1400"})
-    void it_gets_the_next_message(int afterLeader, long waitedMillis) {
+    void a_receive_that_waits_through_a_transfer_gets_the_next_message(int afterLeader, long waitedMillis) {
         var receive = receiveDuringTransfer(afterLeader, waitedMillis);
         cluster.pass(Duration.ofMillis(1200));
         var producer = new TestClient(cluster, 0, "producer");
@@ -48,7 +48,7 @@ final class ReceiveAtTransferTest {
 
     @ParameterizedTest
     @CsvSource({"0, 14900", "1, 14900"})
-    void it_ends_when_its_polling_time_is_over(int afterLeader, long waitedMillis) {
+    void a_receive_that_waits_through_a_transfer_ends_at_its_polling_timeout(int afterLeader, long waitedMillis) {
         var receive = receiveDuringTransfer(afterLeader, waitedMillis);
 
         cluster.pass(Duration.ofMillis(300));

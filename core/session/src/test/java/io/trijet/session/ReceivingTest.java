@@ -214,7 +214,7 @@ final class ReceivingTest {
     }
 
     @Test
-    void of_an_ordered_batch_only_the_message_that_keeps_failing_becomes_a_dead_letter() {
+    void only_the_failing_message_of_an_ordered_batch_becomes_a_dead_letter() {
         cluster.createGroup(GROUP, "{\"consumeMessageOrderly\":true,\"retryMaxTimes\":1}");
         sendInOrder(1, "a", "a", "a");
         for (var expected : List.of("0/1", "0/2")) {

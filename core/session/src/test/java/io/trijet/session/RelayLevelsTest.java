@@ -59,7 +59,7 @@ final class RelayLevelsTest {
     }
 
     @Test
-    void before_the_upgrade_is_finished_tools_reach_consumers_but_not_transactions() throws IOException {
+    void before_the_upgrade_is_finished_tools_can_query_consumers_but_not_list_transactions() throws IOException {
         var cluster = clusterAt(FeatureLevel.ACCOUNTS - 1);
         new TestClient(cluster, 1, "client").stream(TestClient.subscriber(ClientType.PUSH_CONSUMER, TOPIC));
         cluster.pass(Duration.ofSeconds(2));

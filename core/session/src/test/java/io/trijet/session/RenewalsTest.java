@@ -83,13 +83,13 @@ final class RenewalsTest {
     }
 
     @Test
-    void heartbeats_without_a_stream_keep_a_message() {
+    void heartbeats_without_a_stream_keep_a_message_from_being_redelivered() {
         receiveOne(workerAt(1));
         assertThat(redelivery(workerAt(0)::heartbeat)).isEmpty();
     }
 
     @Test
-    void receives_alone_keep_a_message() {
+    void receive_calls_alone_keep_a_message_from_being_redelivered() {
         var worker = workerAt(1);
         receiveOne(worker);
         assertThat(redelivery(() -> assertThat(worker.receive()).isEmpty())).isEmpty();
@@ -104,7 +104,7 @@ final class RenewalsTest {
     }
 
     @Test
-    void a_second_stream_takes_nothing_away_neither_when_it_opens_nor_when_it_ends() {
+    void opening_or_closing_a_second_stream_releases_no_message() {
         var first = workerAt(0).withStream();
         receiveOne(first);
         var second = workerAt(0).withStream();

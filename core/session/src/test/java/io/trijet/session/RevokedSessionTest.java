@@ -80,7 +80,7 @@ final class RevokedSessionTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void a_producer_gets_checks_until_then(boolean isRevoked) {
+    void a_producer_gets_checks_until_its_user_is_disabled(boolean isRevoked) {
         var stream = client.stream(
                 Settings.newBuilder().setPublishing(Publishing.newBuilder().addTopics(TestClient.named(TOPIC))));
         client.send(TOPIC, system -> system.setMessageType(MessageType.TRANSACTION));
@@ -96,7 +96,7 @@ final class RevokedSessionTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void a_consumer_gets_messages_and_commands_until_then(boolean isRevoked) throws Exception {
+    void a_consumer_gets_messages_and_commands_until_its_user_is_disabled(boolean isRevoked) throws Exception {
         var stream = client.stream(TestClient.subscriber(ClientType.PUSH_CONSUMER, TOPIC));
         var receive = client.begin(
                 TestClient.receiving(TOPIC)

@@ -173,7 +173,7 @@ final class SendingTest {
     }
 
     @Test
-    void the_sender_of_a_half_message_is_asked_first_wherever_its_stream_is() {
+    void the_sender_of_a_half_message_gets_the_first_check_on_any_node() {
         var settings =
                 Settings.newBuilder().setPublishing(Publishing.newBuilder().addTopics(named(TOPIC)));
         var others = IntStream.range(0, 3)

@@ -70,7 +70,7 @@ final class StrandedCallersTest {
     }
 
     @Test
-    void without_a_load_balancer_a_consumer_stays_because_it_would_come_back() throws IOException {
+    void without_a_load_balancer_a_consumer_cut_off_from_the_leader_is_not_disconnected() throws IOException {
         var cluster = cluster(Optional.empty());
         var consumer = waitingConsumer(cluster, 2, true);
 

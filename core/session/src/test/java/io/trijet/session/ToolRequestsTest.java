@@ -86,7 +86,7 @@ final class ToolRequestsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
-    void any_node_reports_its_status_without_asking_it(int node) {
+    void any_node_reports_a_grpc_consumers_status_without_contacting_the_client(int node) {
         var status = body(askStatus(node, "client", false));
 
         assertThat(status.table("properties"))
@@ -101,7 +101,7 @@ final class ToolRequestsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void its_stack_traces_reach_the_tool(int node) {
+    void a_grpc_clients_stack_traces_reach_the_tool(int node) {
         var asked = askStatus(node, "client", true);
 
         stream.request(stacks(nextCommand().getPrintThreadStackTraceCommand().getNonce(), "main waits"));
@@ -121,7 +121,7 @@ final class ToolRequestsTest {
     }
 
     @Test
-    void a_query_for_the_offsets_that_clients_hold_leaves_it_out_without_asking_it() {
+    void a_query_for_client_offsets_omits_a_grpc_consumer_without_contacting_it() {
         var fields = Fields.of("group", GROUP, "topic", TOPIC);
         var asked = cluster.begin(1, RequestCode.INVOKE_BROKER_TO_GET_CONSUMER_STATUS, fields, Response.NO_BODY);
 

@@ -66,7 +66,7 @@ final class ArchivedMessagesTest {
     }
 
     @Test
-    void so_much_stays_on_the_disk() throws IOException {
+    void files_within_the_local_size_limit_are_not_archived() throws IOException {
         long before = keptBytes();
         assertThat(test.store(before)).isFalse();
         while (test.store(before / 2)) test.follow();
@@ -74,7 +74,7 @@ final class ArchivedMessagesTest {
     }
 
     @Test
-    void nothing_leaves_the_disk_before_the_archive_gives_its_index_back() throws IOException {
+    void local_files_are_kept_until_their_index_has_been_read_back_from_the_archive() throws IOException {
         assertThat(test.store(0)).isTrue();
         var object = test.storage.names().getFirst();
         test.storage.damage(object, 10);
@@ -109,7 +109,7 @@ final class ArchivedMessagesTest {
     }
 
     @Test
-    void a_missing_object_is_named_and_asked_for_again_after_a_while() throws IOException {
+    void a_missing_object_is_named_in_the_error_and_not_requested_again_at_once() throws IOException {
         test.archiveAll();
         var object = test.storage.names().getFirst();
         test.storage.lose(object);
@@ -143,7 +143,7 @@ final class ArchivedMessagesTest {
     }
 
     @Test
-    void a_damaged_file_is_not_archived_and_asked_for_from_others() throws IOException {
+    void a_damaged_file_is_not_archived_and_is_listed_for_repair() throws IOException {
         var kept = test.replica.fixture.shard().directory("kept");
         kept.rot(kept.names().getFirst(), 800, 1);
         assertThat(test.store(0)).isFalse();
@@ -152,7 +152,7 @@ final class ArchivedMessagesTest {
     }
 
     @Test
-    void what_is_too_old_leaves_once_the_archive_need_not_have_it() throws IOException {
+    void index_files_of_expired_messages_are_deleted_once_their_objects_leave_the_archive_list() throws IOException {
         test.archiveAll();
         int files = test.replica.fixture.shard().directory("kept").names().size();
         long start = test.archived.lastKey();
@@ -173,7 +173,7 @@ final class ArchivedMessagesTest {
 
     /// A replica that was away has one file for what the leader has many.
     @Test
-    void a_replica_keeps_what_its_own_file_has_before_and_after_an_archived_one() throws IOException {
+    void a_replica_keeps_its_local_messages_on_both_sides_of_an_archived_range() throws IOException {
         assertThat(test.store(0)).isTrue();
         test.follow();
         assertThat(test.store(0)).isTrue();

@@ -71,7 +71,7 @@ final class BrokenTailTest {
     }
 
     @Test
-    void a_flipped_bit_is_damage() throws IOException {
+    void a_flipped_bit_in_the_tail_is_reported_as_damage_until_it_is_refetched() throws IOException {
         long lastRecord = sample.ends.get(sample.ends.size() - 2);
         for (long at = sample.marked; at < sample.ends.getLast(); at += 13) {
             int bit = (int) (at % 8);
@@ -82,7 +82,7 @@ final class BrokenTailTest {
     }
 
     @Test
-    void a_length_that_reaches_into_the_zeros_is_damage() throws IOException {
+    void a_corrupt_length_that_points_into_the_zero_fill_is_reported_as_damage() throws IOException {
         long record = sample.ends.get(sample.ends.size() - 3);
         new Crashed().assertLostUntilRefetched(record + 2, (segments, name, offset) -> segments.rot(name, offset, 0));
     }
@@ -135,7 +135,7 @@ final class BrokenTailTest {
     }
 
     @Test
-    void a_log_without_replicas_goes_on_and_saves_the_damaged_tail() throws IOException {
+    void an_unreplicated_log_starts_despite_a_damaged_tail_and_saves_it_as_diverged() throws IOException {
         var log = sample.open(firstSector(), (segments, name, at) -> segments.rot(name, at, 1), DamagePolicy.REFUSE);
 
         assertThat(log.damage()).isEmpty();
@@ -145,7 +145,7 @@ final class BrokenTailTest {
     }
 
     @Test
-    void no_power_cut_looks_like_damage() throws IOException {
+    void a_torn_tail_after_a_power_cut_is_never_reported_as_damage() throws IOException {
         long torn = 0;
         for (int seed = 0; seed < 300; seed++) {
             var fixture = new LogFixture(seed);
@@ -166,7 +166,7 @@ final class BrokenTailTest {
     }
 
     @Test
-    void a_read_error_that_does_not_recur_cuts_nothing() throws IOException {
+    void a_transient_read_error_does_not_truncate_the_log() throws IOException {
         var log = sample.open(
                 sample.ends.getLast() - 1,
                 (segments, name, _) -> segments.faults().failReads(path -> path.endsWith(name), 2),

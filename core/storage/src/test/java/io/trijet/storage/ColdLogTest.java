@@ -65,7 +65,7 @@ final class ColdLogTest {
     }
 
     @Test
-    void a_deletion_lasts_until_its_space_is_free() throws IOException {
+    void a_background_deletion_is_in_progress_until_its_disk_space_is_free() throws IOException {
         long free = fixture.root().usableBytes();
         fixture.on(() -> log.deleteBelow(40 * SEGMENT));
         assertThat(log.startPosition()).isEqualTo(40 * SEGMENT);

@@ -34,7 +34,7 @@ final class CommitLogTest {
     }
 
     @Test
-    void what_was_appended_is_read_back_over_many_segments_and_after_a_restart() throws IOException {
+    void appended_records_are_read_back_across_segments_and_after_a_restart() throws IOException {
         var log = fixture.format();
         var expected = new ArrayList<String>();
         for (int i = 0; i < 100; i++) {
@@ -90,7 +90,7 @@ final class CommitLogTest {
     }
 
     @Test
-    void the_largest_record_is_taken_and_a_larger_one_rejected() throws IOException {
+    void a_record_of_the_maximum_size_is_accepted_and_a_larger_one_rejected() throws IOException {
         var log = fixture.format();
         fixture.on(() -> log.append(RecordKind.MESSAGES, 1, 2048 - 32, (_, _) -> {}));
         assertThatThrownBy(() -> fixture.on(() -> log.append(RecordKind.MESSAGES, 1, 2048 - 31, (_, _) -> {})))
@@ -100,7 +100,7 @@ final class CommitLogTest {
     }
 
     @Test
-    void the_payload_is_given_its_position() throws IOException {
+    void the_payload_writer_receives_the_position_of_the_payload() throws IOException {
         var log = fixture.format();
         var positions = new ArrayList<Long>();
         fixture.on(() -> {
@@ -115,7 +115,7 @@ final class CommitLogTest {
     }
 
     @Test
-    void a_copy_of_the_log_is_byte_identical_whatever_the_pieces() throws IOException {
+    void a_replicated_log_is_byte_identical_for_any_chunk_size() throws IOException {
         var log = fixture.format();
         fixture.on(() -> {
             for (int i = 0; i < 60; i++) LogFixture.append(log, 1 + i / 20, LogFixture.text(i));
@@ -138,7 +138,7 @@ final class CommitLogTest {
     }
 
     @Test
-    void a_copy_that_does_not_fit_here_is_rejected_whole() throws IOException {
+    void replicated_records_that_are_corrupt_or_misplaced_are_rejected_as_a_whole() throws IOException {
         var log = fixture.format();
         fixture.on(() -> {
             for (int i = 0; i < 3; i++) LogFixture.append(log, 1, "0123456789");
@@ -162,7 +162,7 @@ final class CommitLogTest {
     }
 
     @Test
-    void a_log_of_another_cluster_or_shard_does_not_fit() throws IOException {
+    void a_log_rejects_the_records_and_files_of_another_cluster_or_shard() throws IOException {
         var log = fixture.format();
         fixture.on(() -> LogFixture.append(log, 1, "one"));
         fixture.persist(log);
@@ -177,7 +177,7 @@ final class CommitLogTest {
     }
 
     @Test
-    void terms_never_go_back() throws IOException {
+    void an_append_with_an_older_term_is_rejected() throws IOException {
         var log = fixture.format();
         fixture.on(() -> LogFixture.append(log, 5, "five"));
         assertThatThrownBy(() -> fixture.on(() -> LogFixture.append(log, 4, "four")))
@@ -186,7 +186,7 @@ final class CommitLogTest {
     }
 
     @Test
-    void the_point_at_each_boundary_is_the_one_the_log_ended_with_then() throws IOException {
+    void the_point_at_each_record_boundary_equals_the_last_point_at_the_time_of_the_append() throws IOException {
         var log = fixture.format();
         var points = new ArrayList<LogPoint>();
         points.add(log.lastPoint());
@@ -202,7 +202,7 @@ final class CommitLogTest {
     }
 
     @Test
-    void the_point_at_the_written_end_is_known_also_while_more_waits_to_be_written() throws IOException {
+    void the_point_at_the_written_end_is_available_while_later_records_are_buffered() throws IOException {
         var log = fixture.format();
         fixture.on(() -> LogFixture.append(log, 1, "one"));
         fixture.on(log::write);
@@ -212,7 +212,7 @@ final class CommitLogTest {
     }
 
     @Test
-    void a_view_holds_whole_records_at_least_one_and_ends_with_its_segment() throws IOException {
+    void a_view_holds_at_least_one_whole_record_and_stops_at_the_segment_end() throws IOException {
         var log = fixture.format();
         fixture.on(() -> {
             for (int i = 0; i < 60; i++) LogFixture.append(log, 1, "x".repeat(168));
@@ -273,7 +273,7 @@ final class CommitLogTest {
     }
 
     @Test
-    void retention_deletes_whole_segments_and_the_log_goes_on_from_there_after_a_restart() throws IOException {
+    void retention_deletes_whole_segments_and_the_new_log_start_survives_a_power_cut() throws IOException {
         var log = fixture.format();
         fixture.on(() -> {
             for (int i = 0; i < 60; i++) LogFixture.append(log, 1 + i / 7, LogFixture.text(i));
@@ -343,7 +343,7 @@ final class CommitLogTest {
     }
 
     @Test
-    void many_rounds_overlap_and_all_end() throws IOException {
+    void overlapping_fsync_rounds_all_complete_and_report_in_order() throws IOException {
         var log = fixture.format(StorageConfig.withSegments(1 << 20));
         fixture.on(() -> {
             for (int i = 0; i < 10 * FsyncRounds.MAX_ROUNDS.standard(); i++) {

@@ -21,7 +21,7 @@ final class DataDirectoryTest {
     private final SimulatedDisk disk = new SimulatedDisk(new World(1));
 
     @Test
-    void what_a_directory_was_formatted_for_is_found_after_a_power_cut() throws IOException {
+    void the_identity_of_a_formatted_directory_survives_a_power_cut() throws IOException {
         assertThat(DataDirectory.identity(disk)).isEmpty();
         DataDirectory.format(disk, IDENTITY);
         disk.losePower();
@@ -52,7 +52,7 @@ final class DataDirectoryTest {
     }
 
     @Test
-    void the_file_is_text() throws IOException {
+    void the_version_file_holds_the_identity_as_plain_text() throws IOException {
         DataDirectory.format(disk, IDENTITY);
         assertThat(text())
                 .startsWith(
@@ -66,7 +66,7 @@ final class DataDirectoryTest {
     }
 
     @Test
-    void data_of_something_else_is_rejected_with_a_sentence() throws IOException {
+    void a_directory_with_another_identity_is_rejected_and_the_mismatch_is_named() throws IOException {
         DataDirectory.format(disk, IDENTITY);
         rejected(
                 new DataDirectory.Identity("ffff", "n0", 1, "sync", 4096, List.of("a", "b")),
@@ -88,7 +88,7 @@ final class DataDirectoryTest {
     }
 
     @Test
-    void shards_that_came_later_may_be_missing_until_the_directory_has_them() throws IOException {
+    void a_directory_may_lack_newly_added_shards_until_it_is_grown() throws IOException {
         DataDirectory.format(disk, IDENTITY);
         var grown = new DataDirectory.Identity("4f1c", "n0", 0, "sync", 4096, List.of("a", "b", "c", "d"));
         rejected(grown, "'trijet broker add'");
@@ -112,7 +112,7 @@ final class DataDirectoryTest {
     }
 
     @Test
-    void a_directory_that_names_no_shards_has_one() throws IOException {
+    void a_version_file_without_a_shard_list_matches_any_single_shard() throws IOException {
         DataDirectory.format(disk, new DataDirectory.Identity("4f1c", "n0", 7, "sync", 4096, List.of("a")));
         var text = text();
         write(text.substring(0, text.indexOf("groups=")));
@@ -124,7 +124,7 @@ final class DataDirectoryTest {
 
     /// Found by fuzzing, which had the right checksum of a wrong text.
     @Test
-    void values_that_nobody_writes_are_rejected_with_a_sentence() throws IOException {
+    void invalid_values_in_the_version_file_are_rejected() throws IOException {
         DataDirectory.format(disk, IDENTITY);
         var text = text();
         var body = text.substring(0, text.indexOf("checksum="));

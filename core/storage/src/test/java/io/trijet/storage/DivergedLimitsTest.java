@@ -30,7 +30,7 @@ final class DivergedLimitsTest {
     }
 
     @Test
-    void at_the_limit_all_are_kept_and_one_more_drops_the_oldest() throws IOException {
+    void one_diverged_tail_above_the_count_limit_deletes_the_oldest() throws IOException {
         var log = fixture.format(LogFixture.TINY.withDiverged(new DivergedLimits(1 << 20, 3)));
         cut(log, 3);
         assertThat(kept()).hasSize(3);
@@ -43,7 +43,7 @@ final class DivergedLimitsTest {
     }
 
     @Test
-    void bytes_are_limited_to_the_byte() throws IOException {
+    void the_size_limit_for_diverged_tails_is_exact_to_the_byte() throws IOException {
         var log = fixture.format();
         long one = cut(log, 1);
         fixture.on(log::close);
@@ -59,7 +59,7 @@ final class DivergedLimitsTest {
     }
 
     @Test
-    void the_youngest_is_kept_however_large() throws IOException {
+    void the_newest_diverged_tail_is_kept_even_if_it_exceeds_the_size_limit() throws IOException {
         var log = fixture.format(LogFixture.TINY.withDiverged(new DivergedLimits(0, 1)));
         for (var text : List.of("first", "second", "third")) {
             fixture.on(() -> LogFixture.append(log, 1, text));
@@ -76,7 +76,7 @@ final class DivergedLimitsTest {
     }
 
     @Test
-    void limits_are_checked() {
+    void invalid_limits_for_diverged_tails_are_rejected() {
         assertThatThrownBy(() -> new DivergedLimits(-1, 1)).hasMessageContaining("diverged-bytes");
         assertThatThrownBy(() -> new DivergedLimits(0, 0)).hasMessageContaining("diverged-count");
     }

@@ -42,7 +42,7 @@ final class DuplicatedValueTest {
     }
 
     @Test
-    void a_copy_that_cannot_be_read_leaves_the_other_and_is_written_again() throws IOException {
+    void an_unreadable_copy_of_the_value_is_rewritten_from_the_other_copy() throws IOException {
         for (int sector : new int[] {0, 4096}) {
             var disk = disk();
             write(disk, "one", "two");
@@ -54,7 +54,7 @@ final class DuplicatedValueTest {
     }
 
     @Test
-    void wherever_a_power_cut_comes_the_old_value_is_left_or_the_new_one() throws IOException {
+    void a_power_cut_during_a_write_leaves_the_old_or_the_new_value() throws IOException {
         int olds = 0;
         int news = 0;
         for (int seed = 0; seed < 200; seed++) {
@@ -77,7 +77,7 @@ final class DuplicatedValueTest {
     }
 
     @Test
-    void what_a_start_has_read_is_what_the_next_one_reads_after_a_power_cut() throws IOException {
+    void a_value_read_at_startup_survives_a_later_power_cut() throws IOException {
         int news = 0;
         for (int seed = 0; seed < 200; seed++) {
             var disk = new SimulatedDisk(new World(seed));
@@ -95,7 +95,7 @@ final class DuplicatedValueTest {
     }
 
     @Test
-    void a_damaged_copy_leaves_the_other_and_two_are_reported() throws IOException {
+    void one_damaged_copy_is_tolerated_and_two_are_an_error() throws IOException {
         var disk = disk();
         write(disk, "one", "two");
         for (int bit = 0; bit < STORED_BYTES * 8; bit++) {
@@ -110,7 +110,7 @@ final class DuplicatedValueTest {
     }
 
     @Test
-    void after_damage_the_whole_copy_is_the_last_to_be_rewritten() throws IOException {
+    void a_write_after_damage_overwrites_the_intact_copy_last() throws IOException {
         for (int copy = 0; copy < 2; copy++) {
             var disk = disk();
             write(disk, "one", "two");
@@ -132,7 +132,7 @@ final class DuplicatedValueTest {
     }
 
     @Test
-    void what_was_stored_as_a_file_of_its_own_is_taken_over() throws IOException {
+    void a_value_in_the_single_copy_format_is_read_and_migrated() throws IOException {
         var disk = disk();
         new StoredValue(disk, "v").write(bytes("old"));
         assertThat(read(disk)).isEqualTo("old");
@@ -142,7 +142,7 @@ final class DuplicatedValueTest {
     }
 
     @Test
-    void the_longest_value_is_taken_and_a_longer_one_rejected() throws IOException {
+    void a_value_of_the_maximum_size_is_accepted_and_a_longer_one_rejected() throws IOException {
         var disk = disk();
         write(disk, "x".repeat(DuplicatedValue.MAX_BYTES));
         assertThat(read(disk)).hasSize(DuplicatedValue.MAX_BYTES);

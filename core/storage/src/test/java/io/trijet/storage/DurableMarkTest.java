@@ -29,7 +29,7 @@ final class DurableMarkTest {
     }
 
     @Test
-    void after_a_power_cut_the_mark_is_one_that_was_set_and_no_older_than_the_interval() throws IOException {
+    void after_a_power_cut_the_durable_mark_is_a_recently_set_position() throws IOException {
         for (int seed = 0; seed < 200; seed++) {
             var fixture = new LogFixture(seed);
             var mark = open(fixture);
@@ -55,7 +55,7 @@ final class DurableMarkTest {
     }
 
     @Test
-    void a_lowered_mark_is_lower_after_any_power_cut() throws IOException {
+    void a_lowered_durable_mark_stays_lowered_after_a_power_cut() throws IOException {
         for (int seed = 0; seed < 200; seed++) {
             var fixture = new LogFixture(seed);
             var mark = open(fixture);
@@ -78,7 +78,7 @@ final class DurableMarkTest {
 
     /// It may just be moving further up, and wait for the force before.
     @Test
-    void no_mark_stands_above_a_log_that_was_cut() throws IOException {
+    void the_durable_mark_is_never_above_the_truncation_point_after_a_power_cut() throws IOException {
         for (int seed = 0; seed < 200; seed++) {
             var fixture = new LogFixture(seed);
             var mark = open(fixture);
@@ -96,7 +96,7 @@ final class DurableMarkTest {
     }
 
     @Test
-    void one_damaged_slot_is_ignored_and_counted_two_are_rejected() throws IOException {
+    void one_damaged_slot_is_tolerated_and_two_are_an_error() throws IOException {
         var fixture = new LogFixture(1);
         var mark = open(fixture);
         fixture.on(() -> mark.setDurably(at(8)));
@@ -126,7 +126,7 @@ final class DurableMarkTest {
 
     /// After a failed force the page cache shows a mark that the disk does not have.
     @Test
-    void a_mark_that_a_start_found_is_there_after_a_power_cut() throws IOException {
+    void a_durable_mark_read_at_startup_survives_a_later_power_cut() throws IOException {
         int found = 0;
         for (int seed = 0; seed < 100; seed++) {
             var fixture = new LogFixture(seed);
@@ -144,7 +144,7 @@ final class DurableMarkTest {
     }
 
     @Test
-    void a_slot_that_cannot_be_read_is_a_damaged_one_and_is_written_again() throws IOException {
+    void an_unreadable_slot_is_ignored_and_later_rewritten() throws IOException {
         var fixture = new LogFixture(1);
         var mark = open(fixture);
         for (int i = 1; i <= 4; i++) {
@@ -164,7 +164,7 @@ final class DurableMarkTest {
     }
 
     @Test
-    void a_directory_that_was_never_formatted_says_so() {
+    void opening_the_mark_of_an_unformatted_directory_fails_with_the_reason() {
         var fixture = new LogFixture(1);
         assertThatThrownBy(() -> reopen(fixture)).hasMessageContaining("never formatted");
     }

@@ -17,7 +17,7 @@ final class FullDiskTest {
     }
 
     @Test
-    void it_stops_appends_keeps_reads_and_lets_the_next_start_go_on() throws IOException {
+    void a_full_disk_stops_appends_but_allows_reads_and_a_restart() throws IOException {
         var fixture = new LogFixture(3);
         var log = fixture.format();
         fixture.appendAll(log, 1, 0, 5);
@@ -54,7 +54,7 @@ final class FullDiskTest {
     }
 
     @Test
-    void what_is_filled_ahead_has_room_on_a_full_disk_and_what_lies_behind_has_not() throws IOException {
+    void on_a_full_disk_only_preallocated_space_is_available_for_appends() throws IOException {
         var fixture = new LogFixture(1);
         var log = fixture.format();
         fixture.appendAll(log, 1, 0, 5);
@@ -86,7 +86,7 @@ final class FullDiskTest {
 
     /// The history takes a file of its own for it: the mark carries the term instead.
     @Test
-    void a_new_term_is_taken_and_survives_a_power_cut() throws IOException {
+    void a_new_term_is_stored_on_a_full_disk_and_survives_a_power_cut() throws IOException {
         var fixture = new LogFixture(1);
         var log = fixture.format();
         fixture.appendAll(log, 1, 0, 5);
@@ -116,7 +116,7 @@ final class FullDiskTest {
 
     /// What rots above the mark is taken for a torn tail: then a member would count without what it confirmed.
     @Test
-    void what_rots_behind_a_new_term_is_reported_as_damage() throws IOException {
+    void corruption_after_a_term_opened_on_a_full_disk_is_reported_as_damage() throws IOException {
         var fixture = new LogFixture(1);
         var log = fixture.format();
         fixture.appendAll(log, 1, 0, 5);
@@ -134,7 +134,7 @@ final class FullDiskTest {
     }
 
     @Test
-    void terms_of_a_tail_that_was_cut_do_not_come_back() throws IOException {
+    void the_terms_of_a_truncated_tail_do_not_return_after_a_power_cut() throws IOException {
         for (int seed = 0; seed < 60; seed++) {
             var fixture = new LogFixture(seed);
             var log = fixture.format();
@@ -159,7 +159,7 @@ final class FullDiskTest {
     }
 
     @Test
-    void the_mark_rests_when_it_can_carry_no_more_terms_and_nothing_is_lost() throws IOException {
+    void the_durable_mark_stops_at_its_term_limit_on_a_full_disk_and_no_record_is_lost() throws IOException {
         var fixture = new LogFixture(1);
         var log = fixture.format();
         fixture.appendAll(log, 1, 0, 5);
@@ -190,7 +190,7 @@ final class FullDiskTest {
     /// When a segment was sealed stands in the same file. The mark does not wait for that: what rots above it
     /// is lost.
     @Test
-    void the_mark_follows_the_log_into_the_next_segment() throws IOException {
+    void the_durable_mark_advances_into_the_next_segment_on_a_nearly_full_disk() throws IOException {
         var fixture = new LogFixture(1);
         var log = fixture.format();
         fixture.appendAll(log, 1, 0, 5);
@@ -205,7 +205,7 @@ final class FullDiskTest {
     }
 
     @Test
-    void nothing_is_deleted_while_there_is_no_room_to_note_it() throws IOException {
+    void segments_are_not_deleted_while_there_is_no_space_to_record_the_new_start() throws IOException {
         var fixture = new LogFixture(1);
         var log = fixture.format();
         fixture.appendAll(log, 1, 0, 200);
@@ -220,7 +220,7 @@ final class FullDiskTest {
 
     /// btrfs, ZFS: what is filled ahead is no room, and the mark cannot be written again.
     @Test
-    void where_changes_need_room_an_append_is_rejected_before_it_is_begun() throws IOException {
+    void a_nearly_full_copy_on_write_disk_reports_no_room_before_an_append_begins() throws IOException {
         var fixture = new LogFixture(1);
         fixture.root().copyOnWrite();
         var log = fixture.format();

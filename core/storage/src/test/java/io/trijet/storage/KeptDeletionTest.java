@@ -45,7 +45,7 @@ final class KeptDeletionTest {
 
     @ParameterizedTest(name = "segments {0} to {1}")
     @CsvSource({"0, 1", "1, 2", "2, 4"})
-    void a_file_stays_as_long_as_any_part_is_needed_that_a_younger_one_does_not_replace(int from, int to)
+    void a_kept_file_stays_while_it_has_live_messages_that_no_newer_file_covers(int from, int to)
             throws IOException {
         var other = written();
         other.fixture.on(
@@ -342,7 +342,7 @@ final class KeptDeletionTest {
     }
 
     @Test
-    void the_log_stays_however_often_retention_asks_during_the_copy() throws IOException {
+    void repeated_retention_checks_during_a_copy_keep_the_log_and_start_no_second_copy() throws IOException {
         var finished = new ArrayList<String>();
         test.fixture.on(() -> {
             assertThat(test.keeper.isKeptBelow(SEGMENT_BYTES, () -> finished.add("first")))
@@ -374,7 +374,7 @@ final class KeptDeletionTest {
     }
 
     @Test
-    void queues_that_have_not_read_where_the_log_starts_do_not_decide_what_is_kept() throws IOException {
+    void kept_files_are_not_deleted_while_the_consume_queues_lag_behind_the_log_start() throws IOException {
         test.deleteSegments(2);
         test.fixture.on(() -> {
             test.delete(3L * SEGMENT_BYTES);
@@ -396,7 +396,7 @@ final class KeptDeletionTest {
     }
 
     @Test
-    void nothing_is_shared_beyond_what_is_indexed() throws IOException {
+    void kept_messages_cannot_be_fetched_beyond_the_indexed_position() throws IOException {
         test.fixture.on(() -> {
             test.queues.starts().topicBegins("audit", TopicStarts.OF_THE_LOG, test.queues.position());
 

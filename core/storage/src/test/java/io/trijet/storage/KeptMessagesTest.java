@@ -43,7 +43,7 @@ final class KeptMessagesTest {
     }
 
     @Test
-    void a_record_that_is_not_kept_is_not_there() throws IOException {
+    void a_record_that_is_not_kept_cannot_be_read_after_its_segment_is_deleted() throws IOException {
         test.write(100);
         var noise = test.queues.get(QUEUES.get(1), 0).orElseThrow();
         var audit = test.queues.get(QUEUES.get(0), 0).orElseThrow();
@@ -59,7 +59,7 @@ final class KeptMessagesTest {
     }
 
     @Test
-    void what_is_too_old_leaves_the_disk() throws IOException {
+    void kept_files_are_deleted_once_their_messages_have_expired() throws IOException {
         test.write(400);
         test.deleteSegments(8);
         var files = test.fixture.shard().directory("kept").names().size();
@@ -79,7 +79,7 @@ final class KeptMessagesTest {
 
     /// Its topic may begin behind its last message and before the end of its file.
     @Test
-    void a_topic_may_begin_anywhere() throws IOException {
+    void expiry_of_kept_files_works_for_a_topic_start_at_any_position() throws IOException {
         test.write(400);
         test.deleteSegments(8);
         for (long start = 0; start < test.log.startPosition(); start += SEGMENT_BYTES / 7) {
@@ -93,7 +93,7 @@ final class KeptMessagesTest {
 
     /// The queues of a replica whose state comes from a leader know of no topic that is kept.
     @Test
-    void nothing_is_deleted_while_it_is_not_known_what_is_kept() throws IOException {
+    void retention_deletes_nothing_until_the_broker_state_is_loaded() throws IOException {
         test.write(400);
         test.deleteSegments(8);
         int files = test.fixture.shard().directory("kept").names().size();
@@ -114,7 +114,7 @@ final class KeptMessagesTest {
     }
 
     @Test
-    void so_many_files_are_open_however_many_there_are() throws IOException {
+    void at_most_16_kept_files_are_open_at_once() throws IOException {
         test.write(1200);
         for (int segments = 1; segments < 40; segments++) test.deleteSegments(segments);
         assertThat(test.fixture.shard().directory("kept").names()).hasSizeGreaterThan(16);
@@ -126,7 +126,7 @@ final class KeptMessagesTest {
     }
 
     @Test
-    void what_is_too_old_does_not_keep_its_neighbours_place() throws IOException {
+    void compaction_frees_the_space_of_an_expired_topic_in_shared_files() throws IOException {
         test.fixture.on(() -> test.queues.starts().topicBegins("logs", 0, 0));
         test.write(1200);
         for (int segments = 1; segments < 40; segments++) test.deleteSegments(segments);
@@ -143,7 +143,7 @@ final class KeptMessagesTest {
     }
 
     @Test
-    void a_log_of_which_nothing_is_to_be_kept_writes_no_file() throws IOException {
+    void a_log_without_kept_topics_writes_no_kept_file() throws IOException {
         test.fixture.on(() -> test.queues.starts().topicBegins("audit", TopicStarts.OF_THE_LOG, 0));
         test.write(200);
         long calls = test.fixture.root().calls();
@@ -202,7 +202,7 @@ final class KeptMessagesTest {
 
     /// The others kept it, and deleted it from their logs: the log cannot be repaired any more.
     @Test
-    void a_message_that_the_log_has_lost_is_kept_with_another_members_file() throws IOException {
+    void a_message_that_is_corrupt_in_the_log_is_kept_by_fetching_another_members_file() throws IOException {
         var other = new KeptFixture(2);
         other.write(100);
         other.deleteSegments(2);
@@ -224,7 +224,7 @@ final class KeptMessagesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3, 4})
-    void the_files_before_the_one_with_a_lost_message_are_taken_too(int segment) throws IOException {
+    void the_files_before_the_one_with_a_corrupt_message_are_fetched_too(int segment) throws IOException {
         var other = new KeptFixture(2);
         other.write(400);
         for (int count = 1; count <= 7; count++) other.deleteSegments(count);
@@ -249,7 +249,7 @@ final class KeptMessagesTest {
 
     /// It may lag: that the log begins there, and before it what is kept, are records that it has yet to read.
     @Test
-    void a_member_that_does_not_know_what_is_kept_does_not_say_that_nothing_is() throws IOException {
+    void a_member_with_outdated_topic_starts_serves_kept_files_once_it_has_the_new_starts() throws IOException {
         test.fixture.on(() -> test.queues.starts().topicBegins("audit", TopicStarts.OF_THE_LOG, 0));
         test.write(100);
         var ask = new KeptFetchRequest(KeptPoint.NOTHING, 2L * SEGMENT_BYTES, -1, 0);
@@ -266,7 +266,7 @@ final class KeptMessagesTest {
     }
 
     @Test
-    void the_leader_alone_knows_what_is_kept_above_the_logs_start() throws IOException {
+    void only_the_leader_serves_kept_messages_above_its_log_start() throws IOException {
         test.write(100);
         long position = 2L * SEGMENT_BYTES;
         for (boolean leads : new boolean[] {false, true}) {
@@ -280,7 +280,7 @@ final class KeptMessagesTest {
 
     /// Else a new replica would begin anew because it asked another one.
     @Test
-    void a_member_whose_log_is_shorter_does_not_say_that_what_another_keeps_is_unknown() throws IOException {
+    void a_member_with_a_shorter_log_reports_a_fetch_beyond_its_end_as_complete() throws IOException {
         test.write(100);
         test.deleteSegments(2);
         var empty = new KeptFixture(2);
@@ -290,7 +290,7 @@ final class KeptMessagesTest {
     }
 
     @Test
-    void a_damaged_index_hides_nothing_but_its_messages() throws IOException {
+    void a_damaged_index_entry_hides_only_its_own_message() throws IOException {
         test.write(100);
         test.deleteSegments(2);
         var kept = test.fixture.shard().directory("kept");
@@ -349,7 +349,7 @@ final class KeptMessagesTest {
 
     /// Once there are eight files they become one, and the process dies in each call of that.
     @Test
-    void small_files_become_one_wherever_the_process_dies() throws IOException {
+    void a_crash_at_any_point_of_merging_small_files_loses_no_message() throws IOException {
         long calls = 1;
         for (int call = 0; call < calls; call++) {
             var each = new KeptFixture(call, 16L * SEGMENT_BYTES);

@@ -160,7 +160,7 @@ final class KeptRepairTest {
     }
 
     @Test
-    void a_replica_that_keeps_fewer_topics_takes_no_message_away() throws IOException {
+    void a_repair_from_a_replica_that_keeps_fewer_topics_loses_no_message() throws IOException {
         var both = new KeptFixture(3, 4L * SEGMENT_BYTES);
         both.fixture.on(() -> both.queues.starts().topicBegins("logs", 0, 0));
         both.write(200);
@@ -179,7 +179,7 @@ final class KeptRepairTest {
     }
 
     @Test
-    void a_damaged_place_does_not_make_a_message_look_deleted() throws IOException {
+    void a_damaged_position_table_does_not_make_a_message_look_deleted() throws IOException {
         var name = files(test).names().getFirst();
         long record = test.queues.get(QUEUES.get(0), 1).orElseThrow().record();
         // The position of the third record.
@@ -188,7 +188,7 @@ final class KeptRepairTest {
     }
 
     @Test
-    void asking_for_a_message_that_is_not_kept_is_no_damage() throws IOException {
+    void reading_a_record_that_is_not_kept_does_not_count_as_damage() throws IOException {
         var entry = test.queues.get(QUEUES.get(0), 0).orElseThrow();
         long next = test.queues.get(QUEUES.get(2), 0).orElseThrow().record();
         assertThat(next - 1).isGreaterThan(entry.position() + entry.size() + 8);

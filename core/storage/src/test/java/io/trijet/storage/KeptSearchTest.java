@@ -42,7 +42,7 @@ final class KeptSearchTest {
     }
 
     @Test
-    void all_that_is_kept_is_found_the_youngest_first_also_after_a_restart() throws IOException {
+    void a_key_search_finds_all_kept_messages_newest_first_also_after_a_restart() throws IOException {
         test.write(600);
         for (int segments = 1; segments < 20; segments += 3) test.deleteSegments(segments);
         assertAllIsFound();
@@ -70,7 +70,7 @@ final class KeptSearchTest {
     }
 
     @Test
-    void damaged_keys_are_reported_and_come_anew() throws IOException {
+    void a_damaged_key_index_is_reported_and_fetched_from_another_member() throws IOException {
         var other = new KeptFixture(2);
         for (var each : List.of(test, other)) {
             each.write(100);

@@ -80,7 +80,7 @@ final class LogFaultsTest {
     }
 
     @Test
-    void a_failed_write_stops_the_log_and_no_half_record_comes_back() throws IOException {
+    void a_failed_write_stops_the_log_and_no_partial_record_is_recovered() throws IOException {
         for (int seed = 0; seed < 30; seed++) {
             var fixture = new LogFixture(seed);
             var log = fixture.format();
@@ -100,7 +100,7 @@ final class LogFaultsTest {
     }
 
     @Test
-    void a_crash_at_every_call_of_a_roll_keeps_what_was_reported() throws IOException {
+    void a_crash_at_any_point_of_a_segment_roll_keeps_all_persisted_records() throws IOException {
         for (boolean power : new boolean[] {false, true}) {
             for (int call = 0; ; call++) {
                 var fixture = new LogFixture(call);
@@ -158,7 +158,7 @@ final class LogFaultsTest {
     }
 
     @Test
-    void a_cut_tail_is_kept_aside_and_never_returns() throws IOException {
+    void a_truncated_tail_is_saved_as_diverged_and_never_returns() throws IOException {
         for (int seed = 0; seed < 60; seed++) {
             var fixture = new LogFixture(seed);
             var log = fixture.format();
@@ -200,7 +200,7 @@ final class LogFaultsTest {
     }
 
     @Test
-    void a_crash_at_every_call_of_a_cut_leaves_a_prefix_of_the_old_log_no_shorter_than_the_cut() throws IOException {
+    void a_crash_during_a_truncation_keeps_all_records_below_the_truncation_point() throws IOException {
         for (boolean power : new boolean[] {false, true}) {
             for (int call = 0; ; call++) {
                 var fixture = new LogFixture(call);
@@ -238,7 +238,7 @@ final class LogFaultsTest {
     }
 
     @Test
-    void a_crash_at_every_call_of_retention_and_of_a_reset_leaves_a_log_that_starts() throws IOException {
+    void the_log_opens_after_a_crash_at_any_point_of_retention_or_a_reset() throws IOException {
         long repeated = 0;
         for (boolean reset : new boolean[] {false, true}) {
             for (int call = 0; ; call++) {
@@ -282,7 +282,7 @@ final class LogFaultsTest {
     }
 
     @Test
-    void an_fsync_from_before_a_cut_does_not_confirm_what_was_appended_after_it() throws IOException {
+    void an_fsync_from_before_a_truncation_does_not_confirm_later_appends() throws IOException {
         var fixture = new LogFixture(1);
         fixture.root().fsyncTakes(10_000_000, 10_000_001);
         var log = fixture.format();
@@ -308,7 +308,7 @@ final class LogFaultsTest {
     }
 
     @Test
-    void an_fsync_that_fails_after_a_cut_still_stops_the_log_before_anything_is_confirmed() throws IOException {
+    void an_fsync_that_fails_after_a_truncation_stops_the_log_and_confirms_nothing() throws IOException {
         var fixture = new LogFixture(1);
         fixture.root().fsyncTakes(10_000_000, 10_000_001);
         var log = fixture.format();
@@ -330,7 +330,7 @@ final class LogFaultsTest {
     }
 
     @Test
-    void memory_that_is_reused_never_changes_what_was_written() throws IOException {
+    void overwriting_an_append_buffer_during_the_fsync_does_not_change_the_log() throws IOException {
         var fixture = new LogFixture(1);
         fixture.root().fsyncTakes(10_000_000, 10_000_001);
         var log = fixture.format();
@@ -357,7 +357,7 @@ final class LogFaultsTest {
     }
 
     @Test
-    void a_copy_is_taken_before_the_call_returns() throws IOException {
+    void replicated_bytes_are_copied_before_the_append_call_returns() throws IOException {
         var fixture = new LogFixture(1);
         var log = fixture.format();
         fixture.appendAll(log, 1, 0, 12);
@@ -372,7 +372,7 @@ final class LogFaultsTest {
     }
 
     @Test
-    void a_closed_file_stops_the_log_instead_of_losing_what_follows() throws IOException {
+    void a_failed_write_during_persist_stops_the_log_but_earlier_records_stay_readable() throws IOException {
         // What an interrupt does to a FileChannel: it is closed for everybody.
         var fixture = new LogFixture(1);
         var log = fixture.format();
@@ -388,7 +388,7 @@ final class LogFaultsTest {
     }
 
     @Test
-    void the_mark_on_the_disk_is_never_much_older_than_what_was_reported() throws IOException {
+    void the_durable_mark_reaches_the_persisted_end_within_200_ms() throws IOException {
         var fixture = new LogFixture(1);
         var log = fixture.format();
         fixture.appendAll(log, 1, 0, 5);

@@ -58,7 +58,7 @@ final class LogInspectionTest {
     }
 
     @Test
-    void a_cut_that_was_not_finished_is_listed_as_such() throws IOException {
+    void an_incomplete_diverged_file_is_listed_as_incomplete() throws IOException {
         var log = fixture.format();
         fixture.on(() -> LogFixture.append(log, 1, "one"));
         fixture.persist(log);

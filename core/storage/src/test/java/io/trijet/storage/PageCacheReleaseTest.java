@@ -15,7 +15,7 @@ final class PageCacheReleaseTest {
     private final LogFixture fixture = new LogFixture(1);
 
     @Test
-    void the_end_of_the_log_is_read_from_memory_and_what_lies_further_back_from_the_disk() throws IOException {
+    void only_the_end_of_the_log_stays_in_the_page_cache() throws IOException {
         var log = fixture.format(LogFixture.TINY.withCache(CACHE_BYTES));
         fixture.root().faults().loseWrites(name -> name.endsWith(Segment.name(0)), 1);
         fixture.appendAll(log, 1, 0, 5);
@@ -30,7 +30,7 @@ final class PageCacheReleaseTest {
     }
 
     @Test
-    void a_log_that_was_cut_and_one_that_begins_anew_are_let_go_of_again() throws IOException {
+    void the_page_cache_is_still_released_after_a_truncation_or_a_reset() throws IOException {
         var log = fixture.format(LogFixture.TINY.withCache(CACHE_BYTES));
         fixture.appendAll(log, 1, 0, 100);
         fixture.persist(log);

@@ -23,7 +23,7 @@ class PersistentMapTest {
     /// Many changes drawn from a seed, each held against the same one to a `TreeMap`.
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4})
-    void it_holds_what_a_tree_map_holds(int seed) {
+    void a_persistent_map_behaves_like_a_tree_map(int seed) {
         var chance = new Random(seed);
         var expected = new TreeMap<Integer, Integer>();
         var map = PersistentMap.<Integer, Integer>empty();
@@ -63,7 +63,7 @@ class PersistentMapTest {
     }
 
     @Test
-    void a_map_stays_as_it_was_when_another_is_made_of_it() {
+    void an_update_leaves_the_previous_version_of_the_map_unchanged() {
         var before = upTo(100);
         var after = before.with(50, 7).without(3).withoutRange(80, 200);
 
@@ -73,7 +73,7 @@ class PersistentMapTest {
 
     /// Comparisons are the work: in a tree that is not balanced they grow with its size.
     @Test
-    void a_look_costs_the_logarithm_of_the_size() {
+    void a_lookup_takes_a_logarithmic_number_of_comparisons() {
         var keys = new ArrayList<Counted>();
         var map = PersistentMap.<Counted, Integer>empty();
         for (int number = 0; number < 20_000; number++) {
@@ -123,7 +123,7 @@ class PersistentMapTest {
     }
 
     @Test
-    void it_equals_and_hashes_like_any_map_with_the_same_entries() {
+    void a_persistent_map_equals_and_hashes_like_any_map_with_the_same_entries() {
         var map = PersistentMap.<String, Integer>empty().with("b", 2).with("a", 7);
         assertThat(map).isEqualTo(Map.of("a", 7, "b", 2)).hasSameHashCodeAs(Map.of("a", 7, "b", 2));
     }

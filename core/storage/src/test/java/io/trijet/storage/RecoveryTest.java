@@ -45,7 +45,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void the_last_two_records_cut_at_every_byte_leave_the_whole_ones_before() throws IOException {
+    void recovery_keeps_the_complete_records_wherever_the_tail_is_torn() throws IOException {
         int durable = 4;
         int count = 7;
         var probe = new LogFixture(1);
@@ -78,7 +78,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void what_follows_a_torn_record_never_comes_back() throws IOException {
+    void intact_records_after_a_torn_record_are_discarded_for_good() throws IOException {
         var fixture = new LogFixture(1);
         var log = fixture.format();
         var positions = fill(fixture, log, 3, 8);
@@ -96,7 +96,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void whole_records_above_the_mark_are_fsynced_anew_before_they_are_reported() throws IOException {
+    void recovery_fsyncs_complete_records_above_the_durable_mark_before_it_reports_them() throws IOException {
         var fixture = new LogFixture(1);
         var log = fixture.format();
         fill(fixture, log, 3, 8);
@@ -110,7 +110,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void what_only_the_page_cache_had_after_a_failed_fsync_is_on_the_disk_or_not_reported() throws IOException {
+    void records_that_recovery_reports_after_a_failed_fsync_survive_a_power_cut() throws IOException {
         for (int seed = 0; seed < 60; seed++) {
             var fixture = new LogFixture(seed);
             var log = fixture.format();
@@ -199,7 +199,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void damage_in_a_sealed_segment_is_found_by_who_reads_it_and_at_the_next_start() throws IOException {
+    void damage_in_a_sealed_segment_is_detected_on_read_and_at_the_next_start() throws IOException {
         var fixture = new LogFixture(1);
         var log = fixture.format();
         var positions = fill(fixture, log, 60, 60);
@@ -231,7 +231,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void a_replica_gives_up_from_the_damage_on_and_counts_again_once_it_has_fetched_it() throws IOException {
+    void a_replica_truncates_at_the_damage_and_is_marked_damaged_until_it_has_refetched_the_rest() throws IOException {
         var fixture = new LogFixture(1);
         var log = fixture.format();
         var positions = fill(fixture, log, 20, 20);
@@ -262,7 +262,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void damage_that_nobody_can_repair_is_given_up_only_on_request() throws IOException {
+    void the_damage_marker_stays_until_the_operator_accepts_the_loss() throws IOException {
         var fixture = new LogFixture(1);
         var log = fixture.format();
         var positions = fill(fixture, log, 20, 20);
@@ -304,7 +304,7 @@ final class RecoveryTest {
 
     /// Found by the simulator: damage that one start had told from a torn tail was taken for one by the next.
     @Test
-    void a_mark_that_only_the_cache_has_is_on_the_disk_before_a_start_believes_it() throws IOException {
+    void recovery_fsyncs_the_durable_mark_before_it_relies_on_it() throws IOException {
         var fixture = new LogFixture(1);
         var log = fixture.format();
         fill(fixture, log, 5, 5);
@@ -330,7 +330,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void a_write_that_the_disk_forgot_is_noticed() throws IOException {
+    void a_lost_write_is_detected_at_the_next_start() throws IOException {
         var fixture = new LogFixture(1);
         var log = fixture.format();
         fill(fixture, log, 5, 5);

@@ -28,7 +28,7 @@ final class RetentionTest {
     }
 
     @Test
-    void a_segment_goes_once_its_youngest_byte_is_too_old() {
+    void a_segment_is_deleted_once_its_newest_record_has_expired() {
         assertThat(below(1100, false, ALL)).isZero();
         assertThat(below(1101, false, ALL)).isEqualTo(100);
         assertThat(below(1300, false, ALL)).isEqualTo(200);
@@ -41,7 +41,7 @@ final class RetentionTest {
     }
 
     @Test
-    void the_log_is_kept_below_its_largest_size() {
+    void retention_deletes_segments_only_above_the_size_limit() {
         var small = new Limits(Duration.ofDays(1), 240, 85, 95);
         assertThat(Retention.deleteBelow(small, segments(300), false, ALL)).isEqualTo(100);
         var exact = new Limits(Duration.ofDays(1), 340, 85, 95);
@@ -49,7 +49,7 @@ final class RetentionTest {
     }
 
     @Test
-    void nothing_that_is_needed_goes() {
+    void retention_never_deletes_a_segment_that_is_still_needed() {
         for (boolean deletesEarly : List.of(false, true)) {
             assertThat(below(5000, deletesEarly, 0)).isZero();
             assertThat(below(5000, deletesEarly, 99)).isZero();
@@ -59,7 +59,7 @@ final class RetentionTest {
     }
 
     @Test
-    void a_tight_disk_takes_the_oldest_segment_early_one_at_a_time() {
+    void early_deletion_removes_one_segment_at_a_time() {
         assertThat(below(300, false, ALL)).isZero();
         assertThat(below(300, true, ALL)).isEqualTo(100);
     }
@@ -70,7 +70,7 @@ final class RetentionTest {
     }
 
     @Test
-    void fullness_has_two_watermarks() {
+    void two_watermarks_divide_disk_usage_into_roomy_tight_and_full() {
         assertThat(Retention.fullness(LIMITS, 1000, 151)).isEqualTo(Fullness.ROOMY);
         assertThat(Retention.fullness(LIMITS, 1000, 150)).isEqualTo(Fullness.TIGHT);
         assertThat(Retention.fullness(LIMITS, 1000, 51)).isEqualTo(Fullness.TIGHT);
@@ -80,7 +80,7 @@ final class RetentionTest {
     }
 
     @Test
-    void limits_are_checked() {
+    void invalid_retention_limits_are_rejected() {
         assertThatThrownBy(() -> new Limits(Duration.ZERO, 1, 85, 95)).hasMessageContaining("retention must");
         assertThatThrownBy(() -> new Limits(Duration.ofDays(1), 0, 85, 95)).hasMessageContaining("retention-size");
         assertThatThrownBy(() -> new Limits(Duration.ofDays(1), 1, 0, 95)).hasMessageContaining("early deletion");
@@ -90,7 +90,7 @@ final class RetentionTest {
     }
 
     @Test
-    void a_segment_is_as_old_as_those_after_it() {
+    void a_segment_expires_once_any_later_segment_has_expired() {
         var wrong = List.of(
                 new SegmentInfo(0, 100, 0),
                 new SegmentInfo(100, 200, 1001),

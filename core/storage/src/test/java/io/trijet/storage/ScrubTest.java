@@ -63,7 +63,7 @@ final class ScrubTest {
     }
 
     @Test
-    void a_sound_log_is_read_whole_and_again_after_the_rest() throws IOException {
+    void scrubbing_an_intact_log_reads_all_of_it_and_finds_no_damage() throws IOException {
         scrub();
         long passes = fixture.meter().count(StorageMetric.SCRUB_PASSES);
         assertThat(passes).isBetween(1L, 3L);
@@ -148,7 +148,7 @@ final class ScrubTest {
     }
 
     @Test
-    void only_the_very_records_that_were_lost_are_written() throws IOException {
+    void a_repair_rejects_any_bytes_other_than_the_original_records() throws IOException {
         rot(positions.get(7) + 35);
         scrub();
         var corruptRange = log.corruptRanges().getFirst();
@@ -169,7 +169,7 @@ final class ScrubTest {
     }
 
     @Test
-    void what_a_reader_finds_is_looked_into_at_once_also_while_scrubbing_is_off() throws IOException {
+    void damage_found_by_a_read_is_scrubbed_at_once_even_if_scrubbing_is_off() throws IOException {
         fixture.on(log::close);
         fixture.kill();
         log = fixture.open(LogFixture.TINY.withScrub(new ScrubConfig(0, Duration.ZERO)), DamagePolicy.REFUSE);
@@ -190,7 +190,7 @@ final class ScrubTest {
     }
 
     @Test
-    void all_that_readers_find_is_looked_into_in_whatever_order_and_then_there_is_peace() throws IOException {
+    void all_suspected_records_are_scrubbed_in_any_order_and_the_scrubber_then_idles() throws IOException {
         fixture.on(log::close);
         fixture.kill();
         log = fixture.open(LogFixture.TINY.withScrub(new ScrubConfig(0, Duration.ZERO)), DamagePolicy.REFUSE);
@@ -229,7 +229,7 @@ final class ScrubTest {
     }
 
     @Test
-    void a_start_gives_up_from_there_on_what_cannot_be_repaired_in_place() throws IOException {
+    void startup_truncates_the_log_at_damage_that_cannot_be_repaired_in_place() throws IOException {
         fixture.on(log::close);
         fixture.kill();
         fixture.segments().truncate(Segment.name(LogFixture.SEGMENT_BYTES), 700);
@@ -240,7 +240,7 @@ final class ScrubTest {
     }
 
     @Test
-    void a_process_that_dies_anywhere_while_repairing_leaves_damage_that_is_found_or_none() throws IOException {
+    void a_crash_during_a_repair_leaves_the_range_repaired_or_still_known_as_corrupt() throws IOException {
         for (int call = 0; call < 6; call++) {
             var test = new ScrubTest();
             test.rot(test.positions.get(3) + 40);
@@ -279,7 +279,7 @@ final class ScrubTest {
     }
 
     @Test
-    void it_rests_while_the_disk_does_not_finish_forcing() throws IOException {
+    void the_scrubber_pauses_while_an_fsync_is_stalled() throws IOException {
         fixture.on(log::startScrubbing);
         fixture.root()
                 .faults()
@@ -296,7 +296,7 @@ final class ScrubTest {
     }
 
     @Test
-    void it_reads_no_faster_than_it_may() throws IOException {
+    void the_scrubber_stays_within_its_rate_limit() throws IOException {
         fixture.on(log::close);
         fixture.kill();
         log = fixture.open(LogFixture.TINY.withScrub(new ScrubConfig(1 << 20, Duration.ZERO)), DamagePolicy.REFUSE);
@@ -308,7 +308,7 @@ final class ScrubTest {
     }
 
     @Test
-    void it_waits_while_other_logs_of_the_node_use_the_rate() throws IOException {
+    void the_scrubber_waits_while_other_logs_of_the_node_use_the_rate_limit() throws IOException {
         var pace = new ScrubPace();
         log.shareScrubPace(pace);
         pace.pauseAfter(fixture.node.clock().nanos(), Duration.ofSeconds(5).toNanos());
@@ -319,7 +319,7 @@ final class ScrubTest {
     }
 
     @Test
-    void logs_that_share_a_rate_take_turns_and_save_nothing_up() {
+    void logs_that_share_a_scrub_rate_take_turns_and_accumulate_no_credit() {
         var pace = new ScrubPace();
         assertThat(List.of(pace.pauseAfter(0, 10), pace.pauseAfter(0, 10), pace.pauseAfter(10, 10)))
                 .containsExactly(10L, 20L, 20L);
@@ -327,7 +327,7 @@ final class ScrubTest {
     }
 
     @Test
-    void a_cut_and_a_new_beginning_forget_what_was_found_above() throws IOException {
+    void a_truncation_forgets_the_corrupt_ranges_above_it() throws IOException {
         rot(positions.get(30) + 40);
         scrub();
         assertThat(log.corruptRanges()).hasSize(1);
@@ -342,7 +342,7 @@ final class ScrubTest {
     /// Damage at a segment's end shows its extent only with the next segment, and by then retention may have
     /// been there.
     @Test
-    void what_retention_deletes_while_it_is_looked_for_is_no_damage() throws IOException {
+    void damage_in_a_segment_that_retention_deletes_during_the_scrub_is_not_reported() throws IOException {
         rot(LogFixture.SEGMENT_BYTES - 1);
         fixture.on(log::startScrubbing);
         assertThat(fixture.world.runUntil(
@@ -358,7 +358,7 @@ final class ScrubTest {
     /// Found by the simulator: the others have deleted the first part of the range, and here the record that
     /// they begin with is part of it.
     @Test
-    void a_log_whose_damage_reaches_over_anothers_start_begins_there_and_is_repaired_from_there_on()
+    void a_corrupt_range_across_a_new_log_start_is_repaired_from_that_start()
             throws IOException {
         long start = LogFixture.SEGMENT_BYTES;
         var first = new LogPoint[1];
@@ -389,7 +389,7 @@ final class ScrubTest {
     }
 
     @Test
-    void a_start_that_a_whole_record_contradicts_is_not_taken() throws IOException {
+    void a_new_log_start_that_does_not_match_the_records_is_rejected() throws IOException {
         long start = LogFixture.SEGMENT_BYTES;
         fixture.on(() -> {
             var real = log.pointAt(start);
@@ -404,7 +404,7 @@ final class ScrubTest {
     }
 
     @Test
-    void limits_are_checked() {
+    void scrub_settings_and_the_size_of_a_repairable_range_are_limited() {
         assertThatThrownBy(() -> new ScrubConfig(-1, Duration.ZERO)).hasMessageContaining("scrub-bytes-per-second");
         assertThatThrownBy(() -> new ScrubConfig(0, Duration.ofDays(366))).hasMessageContaining("scrub-every");
         var far = new LogPoint(1, CorruptRange.MAX_BYTES + 1, 0);

@@ -29,7 +29,7 @@ final class SealTimesTest {
     }
 
     @Test
-    void what_a_process_sealed_has_its_age_whatever_the_wall_clock_does() throws IOException {
+    void a_wall_clock_change_does_not_affect_the_age_of_a_segment_sealed_by_this_process() throws IOException {
         var log = fixture.format();
         fixture.node.clock().setWall(DAY_MILLIS);
         fill(fixture, log);
@@ -39,7 +39,7 @@ final class SealTimesTest {
     }
 
     @Test
-    void a_date_ahead_of_now_counts_as_now() throws IOException {
+    void a_seal_time_in_the_future_is_replaced_by_the_current_time() throws IOException {
         fixture.node.clock().setWall(DAY_MILLIS);
         var log = fixture.format();
         fill(fixture, log);

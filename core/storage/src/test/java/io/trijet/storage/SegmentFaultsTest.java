@@ -23,7 +23,7 @@ final class SegmentFaultsTest {
     }
 
     @Test
-    void a_record_that_retention_deleted_cannot_be_read_and_is_no_damage() throws IOException {
+    void reading_a_record_that_retention_deleted_fails_but_does_not_count_as_damage() throws IOException {
         var log = filled();
         fixture.on(() -> {
             log.deleteBelow(LogFixture.SEGMENT_BYTES);

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class SpoolTest {
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(ints = {1, 2, 3, 4, 5})
-    void it_holds_what_an_array_holds_on_the_heap_and_in_its_file(int seed) throws IOException {
+    void a_spool_behaves_like_a_byte_array_on_the_heap_and_in_its_file(int seed) throws IOException {
         var random = new Random(seed);
         var disk = new SimulatedDisk(new World(seed));
         int maxHeapBytes = 100 * seed;

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class TailBufferTest {
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(ints = {1, 2, 3, 4, 5})
-    void it_holds_the_end_of_all_appended_bytes_while_it_moves_grows_and_shrinks(int seed) {
+    void the_buffer_holds_the_tail_of_the_appended_bytes_while_it_moves_grows_and_shrinks(int seed) {
         var random = new Random(seed);
         var log = new byte[200_000];
         random.nextBytes(log);

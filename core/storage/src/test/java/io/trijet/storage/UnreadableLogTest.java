@@ -169,7 +169,7 @@ final class UnreadableLogTest {
     }
 
     @Test
-    void damage_that_is_given_up_ends_the_log_before_an_unreadable_sector() throws IOException {
+    void an_abandoned_repair_truncates_the_log_before_the_unreadable_sector() throws IOException {
         long last = log.end() - log.end() % LogFixture.SEGMENT_BYTES;
         for (long sector = last; sector < log.end(); sector += SECTOR) {
             var test = new UnreadableLogTest();

@@ -22,7 +22,7 @@ class LeaderTransferTest {
     }
 
     @Test
-    void every_node_can_be_asked_to_move_the_lead() {
+    void a_leadership_transfer_can_be_requested_at_any_node() {
         var world = ConsumerWorld.of(ReplicationMode.RAFT, 3);
         for (int asked = 0; asked < 3; asked++) {
             for (int to = 0; to < 3; to++) {
@@ -36,7 +36,7 @@ class LeaderTransferTest {
     }
 
     @Test
-    void what_the_leader_rejects_comes_back_with_its_reason() {
+    void a_forwarded_transfer_request_returns_the_leaders_rejection() {
         var world = ConsumerWorld.of(ReplicationMode.RAFT, 3);
         var asked = world.leader() == world.node(0) ? world.node(1) : world.node(0);
         assertThat(transfer(world, asked, "n7"))
@@ -46,7 +46,7 @@ class LeaderTransferTest {
     }
 
     @Test
-    void a_leader_of_the_old_version_is_not_asked_for_others() {
+    void a_transfer_request_is_not_forwarded_to_a_leader_of_the_old_version() {
         var world = ConsumerWorld.ofOldVersion(ReplicationMode.RAFT, 3);
         var asked = world.leader() == world.node(0) ? world.node(1) : world.node(0);
         assertThat(transfer(world, asked, asked.machine().id().name()))
@@ -56,7 +56,7 @@ class LeaderTransferTest {
     }
 
     @Test
-    void progress_that_the_leader_took_just_before_is_handed_over_with_the_lead() {
+    void an_offset_committed_just_before_a_transfer_reaches_the_new_leader() {
         var world = ConsumerWorld.of(ReplicationMode.RAFT, 3);
         world.settle();
         world.createTopic("T", 1);

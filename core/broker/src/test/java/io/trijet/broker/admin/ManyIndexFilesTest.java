@@ -73,7 +73,7 @@ final class ManyIndexFilesTest {
     }
 
     @Test
-    void searches_within_the_log_do_not_count_as_long_ones() {
+    void key_searches_within_the_log_are_exempt_from_the_limit_of_concurrent_searches() {
         var fields = Fields.of(
                 "topic", "T", "key", "a0", "maxNum", "9", "beginTimestamp", "0", "endTimestamp", "" + Long.MAX_VALUE);
         cache.coldReadTakes(0);

@@ -43,13 +43,13 @@ final class MessageByIdTest {
     }
 
     @Test
-    void one_that_was_just_acknowledged_comes_from_the_leader() {
+    void a_just_acknowledged_message_is_fetched_from_the_leader() {
         assertThat(ConsumerWorld.bodies(view(send()))).containsExactly("new");
         assertThat(follower.count(BrokerMetric.REQUESTS_FORWARDED)).isEqualTo(1);
     }
 
     @Test
-    void one_that_the_follower_has_comes_from_its_own_log() {
+    void a_follower_serves_a_replicated_message_from_its_own_log() {
         long physicalOffset = send();
         world.world.runFor(ConsumerWorld.SECOND);
 
@@ -59,7 +59,7 @@ final class MessageByIdTest {
 
     /// In virtual time, where each KiB that is read takes a millisecond.
     @Test
-    void the_log_behind_a_message_is_not_read_with_it() {
+    void viewing_a_message_does_not_read_the_log_after_it() {
         long physicalOffset = send();
         for (int i = 0; i < 5; i++) world.send("T", 0, "x".repeat(40_000), "");
         world.world.runFor(ConsumerWorld.SECOND);
@@ -74,7 +74,7 @@ final class MessageByIdTest {
     }
 
     @Test
-    void one_beyond_the_leaders_log_does_not_exist() {
+    void viewing_a_message_beyond_the_leaders_log_is_an_error() {
         assertThat(view(send() + (1 << 20)).code()).isEqualTo(ResponseCode.SYSTEM_ERROR);
     }
 }

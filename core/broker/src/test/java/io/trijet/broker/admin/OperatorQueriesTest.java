@@ -87,7 +87,7 @@ final class OperatorQueriesTest {
     }
 
     @Test
-    void a_group_is_behind_by_the_age_of_its_next_message() {
+    void the_delay_of_a_group_is_the_age_of_its_next_message() {
         var times = body(
                         RequestCode.QUERY_CONSUME_TIME_SPAN,
                         Fields.builder().add("group", "g").add("topic", "T"))
@@ -100,7 +100,7 @@ final class OperatorQueriesTest {
     }
 
     @Test
-    void a_consume_queue_is_shown_with_what_a_group_wants_of_it() {
+    void a_consume_queue_listing_shows_which_entries_match_the_groups_filter() {
         var queue = Fields.builder()
                 .add("topic", "T")
                 .add("queueId", 0)
@@ -129,7 +129,7 @@ final class OperatorQueriesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {RequestCode.CLEAN_EXPIRED_CONSUMEQUEUE, RequestCode.CLEAN_UNUSED_TOPIC})
-    void cleaning_that_goes_by_itself_is_done(int code) {
+    void manual_cleanup_commands_return_success(int code) {
         assertThat(ask(code, Fields.NONE).code()).isZero();
     }
 

@@ -27,7 +27,7 @@ final class ReplicaStatusTest {
     }
 
     @Test
-    void how_fast_a_replica_copies_is_measured() {
+    void the_transfer_rate_of_a_replica_is_reported() {
         world.createTopic("T", 1);
         for (int i = 0; i < 20; i++) world.send("T", 0, "x".repeat(10_000));
         world.world.runFor(3 * SECOND);
@@ -51,7 +51,7 @@ final class ReplicaStatusTest {
     }
 
     @Test
-    void settings_are_those_of_the_broker_that_was_asked() throws IOException {
+    void the_broker_config_response_describes_the_addressed_replica() throws IOException {
         assertThat(settings(0))
                 .containsEntry("brokerRole", "SYNC_MASTER")
                 .containsEntry("brokerId", "0")

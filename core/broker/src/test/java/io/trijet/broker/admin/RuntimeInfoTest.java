@@ -87,7 +87,7 @@ final class RuntimeInfoTest {
     }
 
     @Test
-    void what_came_until_this_morning_is_distinguished_from_today() {
+    void message_totals_separate_this_morning_from_now() {
         consume(3);
         world.leader().machine().clock().jumpWall(Duration.ofDays(1).toMillis());
         // A node alone believes that after ten minutes.

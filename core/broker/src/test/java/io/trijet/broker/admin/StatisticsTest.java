@@ -70,7 +70,7 @@ final class StatisticsTest {
         "BROKER_PUT_NUMS_WITHOUT_SYSTEM_TOPIC,trijet,10",
         "BROKER_GET_NUMS_WITHOUT_SYSTEM_TOPIC,trijet,10"
     })
-    void each_statistic_has_its_figures(String name, String key, long messages) {
+    void each_statistic_reports_its_sums_and_rate(String name, String key, long messages) {
         var answer = statistic(name, key);
         for (var window : new String[] {"statsMinute", "statsHour", "statsDay"})
             assertThat(span(answer, window).number("sum", -1)).as(window).isEqualTo(messages);
@@ -78,7 +78,7 @@ final class StatisticsTest {
     }
 
     @Test
-    void what_waits_is_counted_where_it_waits_and_for_its_topic_when_it_arrives() {
+    void waiting_messages_count_for_their_system_topic_and_for_their_own_topic_when_delivered() {
         world.send("T", 0, "later", "DELAY\u00011\u0002");
         world.send("T", 0, "undecided", "TRAN_MSG\u0001true\u0002");
         assertThat(today("T")).isEqualTo(10);
@@ -112,14 +112,14 @@ final class StatisticsTest {
         "BROKER_PUT_NUMS,other",
         "TRANSACTION_PUT_NUMS,T"
     })
-    void what_was_not_counted_is_rejected_as_in_rocketmq(String name, String key) {
+    void an_unknown_statistic_is_rejected_as_in_rocketmq(String name, String key) {
         var answer = statistic(name, key);
         assertThat(answer.code()).isEqualTo(ResponseCode.SYSTEM_ERROR);
         assertThat(answer.remark()).contains(name, key);
     }
 
     @Test
-    void a_topic_that_is_made_again_begins_with_nothing() {
+    void a_recreated_topic_starts_without_statistics() {
         var topic = Fields.builder().add("topic", "T").build();
         assertThat(ask(RequestCode.DELETE_TOPIC_IN_BROKER, topic).code()).isZero();
         world.createTopic("T", 4);
@@ -130,7 +130,7 @@ final class StatisticsTest {
     }
 
     @Test
-    void a_minute_later_only_the_longer_windows_know_of_it() {
+    void after_a_minute_traffic_leaves_the_minute_window_and_stays_in_the_hour_window() {
         world.world.runFor(61 * SECOND);
         var answer = statistic("TOPIC_PUT_NUMS", "T");
         assertThat(span(answer, "statsMinute").number("sum", -1)).isZero();

@@ -62,7 +62,7 @@ final class AdmissionRuleTest {
         "1*50 2*5,           open, 2",
         "t*10,               shut, 1"
     })
-    void clients_are_shut_out_after_a_while_and_admitted_after_a_moment(
+    void admission_is_withdrawn_and_restored_only_after_their_delays(
             String looks, String expected, int expectedMoves) {
         var state = State.AT_START;
         int moves = 0;
@@ -86,7 +86,7 @@ final class AdmissionRuleTest {
     }
 
     @Test
-    void the_reason_names_what_is_missing_as_it_is_now() {
+    void the_rejection_reason_follows_the_current_cause() {
         var shut = new State(true, Optional.of(new AdmissionRejection.NoMajority(1, 3, "n1 is SUSPECT (silent)")), 0);
         var next = AdmissionRule.next(shut, facts("1"), STEP_NANOS, AdmissionDelays.standard());
         assertThat(next.rejection().orElseThrow().message())
@@ -99,7 +99,7 @@ final class AdmissionRuleTest {
     }
 
     @Test
-    void patience_is_above_nothing_and_at_most_a_minute() {
+    void admission_delays_must_be_positive_and_at_most_a_minute() {
         var max = Duration.ofMinutes(1);
         assertThatCode(() -> new AdmissionDelays(max, max, max)).doesNotThrowAnyException();
         assertThatThrownBy(() -> new AdmissionDelays(max.plusNanos(1), max, max))

@@ -89,7 +89,7 @@ class BackupFaultsTest {
     }
 
     @Test
-    void a_backup_that_dies_in_any_call_leaves_the_one_before_and_is_continued() throws Exception {
+    void a_crashed_backup_leaves_the_previous_one_intact_and_the_next_run_completes() throws Exception {
         for (boolean isFirst : new boolean[] {true, false}) {
             for (int call = 0; ; call++) {
                 var scene = new Scene(call);
@@ -128,7 +128,7 @@ class BackupFaultsTest {
     }
 
     @Test
-    void a_full_disk_keeps_the_backup_before_and_the_next_run_goes_on_once_there_is_room() throws Exception {
+    void a_full_disk_keeps_the_previous_backup_and_the_next_run_completes_once_there_is_space() throws Exception {
         int rejected = 0;
         for (long room = 0; room < 1_100_000; room += room < 20_000 || room > 1_040_000 ? 2_000 : 100_000) {
             var scene = new Scene(room);
@@ -171,7 +171,7 @@ class BackupFaultsTest {
     }
 
     @Test
-    void a_damaged_list_of_what_is_whole_is_written_anew() throws Exception {
+    void the_next_backup_rewrites_a_damaged_manifest() throws Exception {
         var scene = new Scene(2);
         scene.backUp();
         scene.again();
@@ -189,7 +189,7 @@ class BackupFaultsTest {
     }
 
     @Test
-    void a_restore_that_dies_in_any_call_is_done_again() throws Exception {
+    void a_restore_that_crashes_at_any_point_can_be_repeated() throws Exception {
         var config = restoredNode();
         for (int call = 0; ; call++) {
             var scene = new Scene(call);
@@ -230,7 +230,7 @@ class BackupFaultsTest {
     }
 
     @Test
-    void a_backup_whose_log_cannot_be_flushed_fails_and_leaves_the_one_before() throws Exception {
+    void a_backup_whose_fsync_fails_leaves_the_previous_one_intact() throws Exception {
         var scene = new Scene(1);
         scene.backUp();
         var before = scene.wholeEnd();

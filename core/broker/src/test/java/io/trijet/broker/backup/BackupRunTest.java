@@ -70,7 +70,7 @@ class BackupRunTest {
     }
 
     @Test
-    void a_backup_from_a_replica_that_lags_goes_on_to_the_end_that_the_leader_confirms() throws Exception {
+    void a_backup_from_a_lagging_replica_continues_to_the_end_that_the_leader_confirms() throws Exception {
         cluster.grow(20);
         cluster.lagBy(15);
         assertThat(backUp().shards().getFirst().end()).isEqualTo(20L * RECORD_BYTES);
@@ -90,7 +90,7 @@ class BackupRunTest {
     }
 
     @Test
-    void an_interrupted_backup_is_not_taken_for_whole_and_is_continued() throws Exception {
+    void an_interrupted_backup_is_not_restorable_and_the_next_run_resumes_it() throws Exception {
         cluster.grow(20);
         cluster.failAfter(5);
         assertThatThrownBy(this::backUp).hasMessageContaining("no node is responding");
@@ -101,7 +101,7 @@ class BackupRunTest {
     }
 
     @Test
-    void a_first_copy_that_retention_overtakes_begins_anew_at_what_is_left() throws Exception {
+    void a_first_backup_that_retention_overtakes_restarts_at_the_new_log_start() throws Exception {
         cluster.grow(40);
         cluster.beforeNextRead(() -> cluster.deleteBelow(8192));
         var shard = backUp().shards().getFirst();
@@ -112,7 +112,7 @@ class BackupRunTest {
     }
 
     @Test
-    void a_whole_backup_is_kept_when_the_cluster_no_longer_has_what_follows_it() throws Exception {
+    void a_complete_backup_is_left_unchanged_if_retention_deleted_the_log_that_follows_it() throws Exception {
         cluster.grow(8);
         backUp();
         var before = copied();
@@ -125,7 +125,7 @@ class BackupRunTest {
     }
 
     @Test
-    void what_retention_deleted_is_deleted_from_the_backup_once_that_is_whole() throws Exception {
+    void a_backup_deletes_the_segments_that_retention_has_deleted() throws Exception {
         cluster.grow(40);
         backUp();
         cluster.deleteBelow(8192);
@@ -137,7 +137,7 @@ class BackupRunTest {
     }
 
     @Test
-    void a_backup_with_messages_that_the_cluster_gave_up_is_kept_as_it_is() throws Exception {
+    void a_backup_with_messages_that_the_cluster_discarded_is_left_unchanged() throws Exception {
         cluster.grow(20);
         backUp();
         var before = copied();
@@ -153,7 +153,7 @@ class BackupRunTest {
     }
 
     @Test
-    void an_interrupted_copy_of_messages_that_the_cluster_gave_up_is_begun_anew() throws Exception {
+    void an_interrupted_backup_restarts_if_the_cluster_has_discarded_its_messages() throws Exception {
         cluster.grow(20);
         cluster.failAfter(8);
         assertThatThrownBy(this::backUp).hasMessageContaining("no node is responding");

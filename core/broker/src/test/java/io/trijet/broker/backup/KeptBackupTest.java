@@ -168,7 +168,7 @@ final class KeptBackupTest {
     }
 
     @Test
-    void a_backup_takes_what_is_new_and_a_restored_node_has_all() throws Exception {
+    void a_backup_copies_only_new_kept_files_and_a_restore_has_all_of_them() throws Exception {
         List<Long> named = List.of();
         for (int round = 1; round < 4; round++) {
             keep(node, 20, round * 8192L);
@@ -214,7 +214,7 @@ final class KeptBackupTest {
     }
 
     @Test
-    void a_state_that_is_older_than_a_file_does_not_say_that_nothing_of_it_is_served() throws Exception {
+    void a_kept_file_newer_than_the_state_is_not_dropped_from_the_backup() throws Exception {
         keep(node, 20, 8192);
         var files = backUp(List.of(), 8192);
         var kept = KeptBackup.open(backup, List.of());
@@ -223,7 +223,7 @@ final class KeptBackupTest {
     }
 
     @Test
-    void files_that_an_earlier_version_copied_beyond_its_log_are_cut_where_the_log_begins() throws Exception {
+    void a_restore_truncates_kept_files_of_an_earlier_version_at_the_log_start() throws Exception {
         keep(node, 60, 3 * 8192);
         var all = backUp(List.of(), 3 * 8192);
 
@@ -260,7 +260,7 @@ final class KeptBackupTest {
     }
 
     @Test
-    void a_file_that_comes_damaged_fails_the_backup() throws Exception {
+    void a_file_that_arrives_damaged_fails_the_backup() throws Exception {
         keep(node, 20, 8192);
         KeptBackup.Source flipping = ask -> {
             var answer = ask(ask);

@@ -40,7 +40,7 @@ final class SqlFilterTest {
 
     @ParameterizedTest
     @MethodSource("rocketmq")
-    void a_filter_means_what_it_means_to_rocketmq(String row) {
+    void filters_evaluate_as_in_rocketmq(String row) {
         int bar = row.indexOf('|');
         var said = switch (SqlFilter.parse(row.substring(bar + 1).strip())) {
             case Parsed.Good(var filter) -> filter.matches(MESSAGE) ? "matches" : "passes by";
@@ -76,7 +76,7 @@ final class SqlFilterTest {
     }
 
     @Test
-    void a_filter_has_at_most_so_many_characters() {
+    void the_length_of_a_filter_is_limited() {
         var longest = "n = 5 OR s = '" + "x".repeat(SqlFilter.MAX_CHARACTERS - 15) + "'";
         assertThat(SqlFilter.parse(longest)).isInstanceOf(Parsed.Good.class);
         assertThat(SqlFilter.parse(longest + " "))
@@ -84,7 +84,7 @@ final class SqlFilterTest {
     }
 
     @Test
-    void a_filter_has_at_most_so_many_levels() {
+    void the_nesting_depth_of_a_filter_is_limited() {
         int max = SqlFilter.MAX_LEVELS;
         var tooDeep = "more than 100 levels of nesting";
         assertThat(parsed("(".repeat(max - 1) + "n" + ")".repeat(max - 1))).isEqualTo("good");
@@ -96,7 +96,7 @@ final class SqlFilterTest {
     }
 
     @Test
-    void alternatives_side_by_side_are_no_levels() {
+    void a_chain_of_or_terms_does_not_count_as_nesting() {
         var many = String.join(" OR ", Collections.nCopies(1500, "n = 4")) + " OR n = 5";
         assertThat(SqlFilter.parse(many))
                 .isInstanceOfSatisfying(

@@ -57,7 +57,7 @@ final class ClientRegistryTest {
     }
 
     @Test
-    void a_newcomer_changes_its_group_and_a_renewal_does_not() {
+    void a_new_consumer_changes_its_group_and_a_repeated_heartbeat_does_not() {
         assertThat(heard(first, client("c1", tags("T", "*", 1)), 0)).containsExactly("g");
         assertThat(heard(first, client("c1", tags("T", "*", 1)), 30)).isEmpty();
         assertThat(heard(second, client("c2", tags("T", "*", 1)), 30)).containsExactly("g");
@@ -95,7 +95,7 @@ final class ClientRegistryTest {
     }
 
     @Test
-    void a_group_that_a_heartbeat_leaves_out_is_left() {
+    void a_client_leaves_a_group_that_its_heartbeat_omits() {
         heard(first, client("c1", List.of("g", "h"), tags("T", "*", 1)), 0);
 
         assertThat(heard(first, client("c1", List.of("h"), tags("T", "*", 1)), 1))
@@ -105,7 +105,7 @@ final class ClientRegistryTest {
     }
 
     @Test
-    void a_closed_connection_takes_its_own_registration_only() {
+    void closing_a_connection_removes_only_its_own_registration() {
         heard(first, client("c1", tags("T", "*", 1)), 0);
         heard(second, client("c1", tags("T", "*", 1)), 1);
 
@@ -154,7 +154,7 @@ final class ClientRegistryTest {
     }
 
     @Test
-    void each_limit_holds_at_its_value_and_is_named_one_past_it() {
+    void each_registration_limit_is_enforced_and_named_in_the_error() {
         var subscriptions = new Subscription[] {tags("T", "*", 1), tags("U", "*", 1), tags("V", "*", 1)};
         assertThat(registry.heartbeat(first, client("c1", subscriptions), false, 0))
                 .isEqualTo(new TooMany("3 subscriptions in group g, max-subscriptions-per-group is 2"));
@@ -174,7 +174,7 @@ final class ClientRegistryTest {
     }
 
     @Test
-    void what_is_registered_takes_no_more_than_the_limit_says_and_room_comes_back() {
+    void registered_bytes_are_limited_and_freed_by_unregistering() {
         var large = tags("T", "a".repeat(40_000), 1);
         heard(first, client("c1", large), 0);
 

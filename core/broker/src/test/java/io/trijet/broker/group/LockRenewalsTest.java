@@ -28,7 +28,7 @@ final class LockRenewalsTest {
     }
 
     @Test
-    void groups_that_are_made_and_deleted_for_ever_leave_nothing_behind() {
+    void renewals_of_released_locks_do_not_accumulate() {
         for (int i = 0; i < 10 * LockRenewals.MIN_KEPT.standard(); i++) {
             locked.add(key(i));
             renewals.take(List.of(key(i)), i);
@@ -38,7 +38,7 @@ final class LockRenewalsTest {
     }
 
     @Test
-    void what_is_locked_is_kept_however_much_that_is() {
+    void renewals_of_held_locks_are_never_evicted() {
         int count = 10 * LockRenewals.MIN_KEPT.standard();
         for (int i = 0; i < count; i++) {
             locked.add(key(i));

@@ -53,7 +53,7 @@ final class OffsetsTest {
     }
 
     @Test
-    void what_a_group_commits_is_returned_at_once() {
+    void a_committed_offset_can_be_queried_at_once() {
         assertThat(commit(1, 42).code()).isEqualTo(ResponseCode.SUCCESS);
         assertThat(number(committed(1), "offset")).isEqualTo(42);
         commit(1, 7);
@@ -78,7 +78,7 @@ final class OffsetsTest {
     }
 
     @Test
-    void a_new_group_begins_a_young_queue_at_its_start_also_if_its_first_message_is_still_to_come() {
+    void a_new_group_starts_at_offset_zero_of_a_young_queue_even_if_it_is_empty() {
         world.send("T", 1, "m");
 
         assertThat(number(committed(1), "offset")).isEqualTo(0);
@@ -97,7 +97,7 @@ final class OffsetsTest {
     }
 
     @Test
-    void what_does_not_exist_is_rejected() {
+    void an_unknown_topic_or_queue_or_a_negative_offset_is_rejected() {
         assertThat(ask(
                                 RequestCode.UPDATE_CONSUMER_OFFSET,
                                 "consumerGroup",
@@ -119,7 +119,7 @@ final class OffsetsTest {
     }
 
     @Test
-    void a_queue_says_where_it_begins_and_ends_and_when_its_first_message_came() {
+    void a_queue_reports_its_min_offset_max_offset_and_earliest_store_time() {
         assertThat(number(ask(RequestCode.GET_EARLIEST_MSG_STORETIME, "topic", "T", "queueId", "1"), "timestamp"))
                 .isEqualTo(-1);
         long before = world.leader().machine.clock().wallMillis();
@@ -134,7 +134,7 @@ final class OffsetsTest {
     }
 
     @Test
-    void a_queue_ends_behind_all_that_was_acknowledged_though_indexing_it_takes_many_steps() {
+    void the_max_offset_includes_all_acknowledged_messages_even_if_indexing_takes_many_steps() {
         var body = "m".repeat(50_000);
         var sends = IntStream.range(0, 60)
                 .mapToObj(_ -> world.postSend(world.leader(), line, "T", 1, body, ""))
@@ -146,7 +146,7 @@ final class OffsetsTest {
     }
 
     @Test
-    void a_time_is_found_as_the_first_message_from_it_or_the_last_until_it() {
+    void a_search_by_time_honours_the_lower_and_upper_boundary_types() {
         var times = new ArrayList<Long>();
         for (int i = 0; i < 20; i++) {
             times.add(world.leader().machine.clock().wallMillis());

@@ -59,7 +59,7 @@ final class QueueLocksTest {
     }
 
     @Test
-    void a_queue_has_one_owner_until_it_gives_it_back() {
+    void a_queue_has_one_owner_until_that_owner_unlocks_it() {
         assertThat(lock("c1", 0, 1)).containsExactly(0, 1);
         assertThat(lock("c2", 0, 1, 2)).containsExactly(2);
         assertThat(lock("c1", 0, 1)).containsExactly(0, 1);
@@ -71,7 +71,7 @@ final class QueueLocksTest {
     }
 
     @Test
-    void as_many_queues_are_locked_at_once_as_may_be_and_each_once() {
+    void a_lock_request_is_deduplicated_and_limited_in_queues_and_client_id_length() {
         var ids = new int[QueueLocks.MAX_AT_ONCE];
         assertThat(lock("c1", ids)).containsExactly(0);
 
@@ -95,7 +95,7 @@ final class QueueLocksTest {
     }
 
     @Test
-    void what_a_group_sends_back_while_it_owns_a_queue_it_has_given_up() {
+    void a_retry_sent_while_its_group_holds_a_queue_lock_becomes_a_dead_letter() {
         lock("c1", 0);
         world.send("%RETRY%g", 0, "given up", "DELAY\u00011\u0002RETRY_TOPIC\u0001T\u0002");
         world.world.runFor(61 * SECOND);
@@ -114,7 +114,7 @@ final class QueueLocksTest {
     }
 
     @Test
-    void an_owner_that_stops_asking_loses_its_queue_after_a_minute() {
+    void an_owner_that_stops_renewing_loses_its_lock_after_a_minute() {
         lock("c1", 0);
         world.world.runFor(40 * SECOND);
         lock("c1", 0);
@@ -182,7 +182,7 @@ final class QueueLocksTest {
     }
 
     @Test
-    void queues_that_do_not_exist_are_not_given() {
+    void queues_that_do_not_exist_are_not_locked() {
         assertThat(lock("c1", 3, 4, -1)).containsExactly(3);
         var elsewhere = new QueueLockRequest("g", "c1", List.of(new MessageQueue("T", "broker-z", 0)));
         var answer = world.ask(world.leader(), line, RequestCode.LOCK_BATCH_MQ, Fields.NONE, elsewhere.encode());
@@ -190,7 +190,7 @@ final class QueueLocksTest {
     }
 
     @Test
-    void a_group_that_does_not_exist_owns_nothing() {
+    void a_lock_request_for_an_unknown_group_is_rejected() {
         var unknown = new QueueLockRequest("unknown", "c1", List.of(new MessageQueue("T", SHARD, 0)));
         var answer = world.ask(world.leader(), line, RequestCode.LOCK_BATCH_MQ, Fields.NONE, unknown.encode());
         assertThat(answer.code()).isEqualTo(ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST);

@@ -50,7 +50,7 @@ final class RebalanceTest {
     }
 
     @Test
-    void a_heartbeat_is_answered_as_clients_expect_and_makes_the_group_with_its_retry_topic() {
+    void a_heartbeat_gets_the_expected_response_and_creates_the_groups_retry_topic() {
         var answer = join(first, "c1");
 
         assertThat(answer.code()).isEqualTo(ResponseCode.SUCCESS);
@@ -62,7 +62,7 @@ final class RebalanceTest {
     }
 
     @Test
-    void every_member_the_newcomer_too_is_notified_when_one_joins() {
+    void all_members_including_the_new_one_are_notified_when_a_consumer_joins() {
         join(first, "c1");
         world.world.runFor(SECOND);
         assertThat(notifications(first)).isEqualTo(1);
@@ -154,7 +154,7 @@ final class RebalanceTest {
     }
 
     @Test
-    void a_heartbeat_that_claims_too_much_is_rejected_by_name() {
+    void a_heartbeat_above_a_limit_is_rejected_with_the_limits_name() {
         var small = ConsumerWorld.single(limits -> limits.with(Limit.MAX_CLIENTS, 1));
         small.createTopic("T", 4);
         small.heartbeat(small.leader(), small.connect(), "c1", "g", "T", "*");
@@ -166,7 +166,7 @@ final class RebalanceTest {
     }
 
     @Test
-    void a_client_has_an_id_and_it_is_as_long_as_may_be() {
+    void a_client_id_must_have_1_to_255_characters() {
         assertThat(world.heartbeat(world.leader(), first, "c".repeat(255), "g", "T", "*")
                         .code())
                 .isZero();
@@ -178,7 +178,7 @@ final class RebalanceTest {
     }
 
     @Test
-    void only_tags_and_sound_sql_pass_the_clients_check() {
+    void the_client_config_check_accepts_only_tags_and_valid_sql() {
         var tags = "{\"clientId\":\"c\",\"group\":\"g\",\"subscriptionData\":{\"topic\":\"T\",\"subString\":\"*\"}}";
         var noSql = tags.replace("\"topic\"", "\"expressionType\":\"SQL92\",\"topic\"");
         assertThat(check(tags)).isEqualTo(ResponseCode.SUCCESS);

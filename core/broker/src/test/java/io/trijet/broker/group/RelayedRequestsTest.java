@@ -48,7 +48,7 @@ final class RelayedRequestsTest {
     }
 
     @Test
-    void a_tools_question_reaches_the_client_and_its_answer_the_tool() {
+    void a_tools_request_is_relayed_to_the_client_and_the_response_back_to_the_tool() {
         int asked = askInfo("c1");
         world.world.runFor(SECOND);
         var request = consumer.pushes().getFirst();
@@ -99,7 +99,7 @@ final class RelayedRequestsTest {
     }
 
     @Test
-    void a_reply_goes_to_the_client_that_asked() {
+    void a_reply_is_pushed_to_the_requesting_client() {
         int sent = world.post(
                 world.leader(),
                 tool,
@@ -129,7 +129,7 @@ final class RelayedRequestsTest {
     }
 
     @Test
-    void queues_are_shared_as_the_clients_own_strategies_share_them() {
+    void queues_are_assigned_as_by_the_clients_average_and_circle_strategies() {
         var queues = IntStream.range(0, 5)
                 .mapToObj(id -> new MessageQueue("T", "b", id))
                 .toList();
@@ -171,7 +171,7 @@ final class RelayedRequestsTest {
     }
 
     @Test
-    void a_group_with_a_name_that_cannot_be_is_rejected() {
+    void an_invalid_group_name_is_rejected() {
         assertThat(put("a b").code()).isEqualTo(ResponseCode.INVALID_PARAMETER);
         assertThat(put("x".repeat(121)).code()).isEqualTo(ResponseCode.INVALID_PARAMETER);
         assertThat(put("x".repeat(120)).code()).isEqualTo(ResponseCode.SUCCESS);

@@ -288,7 +288,7 @@ final class StaleOffsetsTest {
     }
 
     @Test
-    void the_largest_number_stands_for_the_end_of_the_queue() throws IOException {
+    void a_pull_at_the_maximum_integer_or_long_is_moved_to_the_end_of_the_queue() throws IOException {
         send(3);
         assertThat(movedTo(from(1), pull(Long.MAX_VALUE, PUSH))).isEqualTo(3);
         assertThat(movedTo(from(1), pull(Integer.MAX_VALUE, PUSH))).isEqualTo(3);
@@ -302,7 +302,7 @@ final class StaleOffsetsTest {
     }
 
     @Test
-    void a_broadcasting_push_consumer_gets_again_what_its_cache_may_have_held() throws IOException {
+    void after_a_fork_a_broadcasting_push_consumer_is_moved_back_over_what_it_may_have_cached() throws IOException {
         forkAtThree();
 
         assertThat(movedTo(from(1), pull(3, PUSH))).isEqualTo(TRUSTED);
@@ -310,7 +310,7 @@ final class StaleOffsetsTest {
     }
 
     @Test
-    void a_host_that_has_pulled_long_enough_may_seek_and_a_late_one_is_still_corrected() throws IOException {
+    void a_host_may_seek_after_pulling_long_enough_but_a_late_host_is_still_corrected() throws IOException {
         forkAtThree();
         pullFor(0, from(2));
         pullFor(15, from(1));
@@ -583,7 +583,7 @@ final class StaleOffsetsTest {
     }
 
     @Test
-    void what_a_queues_next_owner_has_fetched_does_not_validate_the_previous_one() throws IOException {
+    void a_fetch_by_the_next_owner_of_a_queue_does_not_validate_the_previous_owners_offset() throws IOException {
         commit(queue(), 3);
         forkAtThree();
         assertRebalanceResumesAt(3);

@@ -17,7 +17,7 @@ final class StartOffsetRuleTest {
         "5, 9, false, CONSUME_FROM_FIRST_OFFSET, -1",
         "5, 9, false, CONSUME_FROM_LAST_OFFSET, -1"
     })
-    void under_a_leader_a_client_decides_only_where_it_has_a_choice(
+    void with_a_leader_the_client_picks_the_start_offset_only_if_there_is_a_choice(
             long min, long max, boolean isWhole, ConsumeFrom from, long start) {
         assertThat(StartOffsetRule.decide(new StartOffsetRule.Range(min, max, isWhole), false, true, from))
                 .isEqualTo(start < 0 ? new StartOffsetRule.ClientDecides() : new StartOffsetRule.At(start));
@@ -32,7 +32,7 @@ final class StartOffsetRuleTest {
         "5, 9, false, CONSUME_FROM_TIMESTAMP, ClientDecides[]",
         "5, 9, false, CONSUME_FROM_LAST_OFFSET, Unknown[]"
     })
-    void without_a_leader_nobody_is_sent_to_the_end(
+    void without_a_leader_a_new_consumer_never_starts_at_the_end_of_a_queue(
             long min, long max, boolean isWhole, ConsumeFrom from, String start) {
         assertThat(StartOffsetRule.decide(new StartOffsetRule.Range(min, max, isWhole), false, false, from))
                 .hasToString(start);

@@ -22,12 +22,12 @@ final class AbandonedRepairTest {
             ConsumerWorld.configured(ReplicationMode.RAFT, 3, SmallLog.keeping(Duration.ofHours(1), 2 << 20));
 
     @Test
-    void it_gets_the_retries_that_were_kept_meanwhile() {
+    void a_replica_that_abandons_a_repair_fetches_the_retries_that_were_kept_meanwhile() {
         assertKeptMeanwhile("%RETRY%g");
     }
 
     @Test
-    void it_gets_the_messages_of_a_topic_whose_retention_was_raised_meanwhile() {
+    void a_replica_that_abandons_a_repair_fetches_a_topic_whose_retention_was_raised_meanwhile() {
         world.createTopic("kept", 1);
 
         assertKeptMeanwhile("kept");
@@ -64,7 +64,7 @@ final class AbandonedRepairTest {
 
     @ParameterizedTest
     @CsvSource({"%RETRY%g, false", "%RETRY%g, true", "kept, false", "kept, true"})
-    void it_gets_the_kept_messages_and_votes_while_the_leader_is_dead(String topic, boolean knowsRetention) {
+    void a_replica_that_abandons_a_repair_gets_kept_messages_and_votes_while_the_leader_is_dead(String topic, boolean knowsRetention) {
         world.createTopic("kept", 1);
         if (knowsRetention) world.createTopic("kept", 1, "+reserve.time=720");
         var followers = IntStream.range(0, 3)
@@ -98,7 +98,7 @@ final class AbandonedRepairTest {
     }
 
     @Test
-    void it_gives_the_range_up_while_the_last_of_its_peers_is_down() {
+    void a_replica_abandons_a_corrupt_range_while_its_last_peer_is_down() {
         var damaged = world.node(world.node(0).leads() ? 1 : 0);
         world.send("T", 0, "the oldest message");
         fill(18);
@@ -119,7 +119,7 @@ final class AbandonedRepairTest {
     }
 
     @Test
-    void it_waits_while_its_disk_is_full() {
+    void a_replica_does_not_abandon_a_corrupt_range_while_its_disk_is_full() {
         var damaged = world.node(world.node(0).leads() ? 1 : 0);
         world.send("T", 0, "the oldest message");
         fill(18);

@@ -87,7 +87,7 @@ final class AgeOfMessagesTest {
     }
 
     @Test
-    void what_a_wrong_clock_dated_does_not_date_what_comes_after_it() {
+    void a_store_timestamp_from_a_fast_clock_does_not_affect_later_messages() {
         var world = ConsumerWorld.single();
         world.createTopic("T", 1);
         var node = world.leader();

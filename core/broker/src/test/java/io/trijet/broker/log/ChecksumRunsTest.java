@@ -33,7 +33,7 @@ final class ChecksumRunsTest {
     private final WaitingCaller second = new WaitingCaller();
 
     @Test
-    void a_run_over_a_log_that_is_cut_meanwhile_ends_where_the_log_does() {
+    void a_checksum_ends_at_the_truncation_point_if_the_log_is_truncated_meanwhile() {
         onLane((log, runs) -> {
             runs.request(0, END, first);
             log.truncateTo(SEGMENT);
@@ -43,7 +43,7 @@ final class ChecksumRunsTest {
 
     /// Else a node that leaves while somebody compares its log ends with an error.
     @Test
-    void a_run_over_a_log_that_is_closed_meanwhile_ends_there() {
+    void a_checksum_ends_early_if_the_log_is_closed_meanwhile() {
         onLane((log, runs) -> {
             runs.request(0, END, first);
             scope.close();
@@ -53,7 +53,7 @@ final class ChecksumRunsTest {
     }
 
     @Test
-    void whoever_asks_for_the_same_range_meanwhile_gets_the_same_result() {
+    void concurrent_requests_for_the_same_range_share_one_result() {
         onLane((_, runs) -> {
             runs.request(0, END, first);
             runs.request(0, END, second);
@@ -63,7 +63,7 @@ final class ChecksumRunsTest {
     }
 
     @Test
-    void whoever_asks_for_another_range_meanwhile_is_rejected_and_given_the_reason() {
+    void a_concurrent_request_for_another_range_is_rejected_with_the_reason() {
         onLane((_, runs) -> {
             runs.request(0, END, first);
             runs.request(SEGMENT, END, second);

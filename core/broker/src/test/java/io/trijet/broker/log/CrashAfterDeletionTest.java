@@ -62,7 +62,7 @@ final class CrashAfterDeletionTest {
     }
 
     @Test
-    void without_a_saved_safe_end_it_moves_no_pull_past_kept_retries() {
+    void a_restart_without_a_saved_safe_end_moves_no_pull_past_kept_retries() {
         loseSafeEnd();
         var pull = ConsumerWorld.pull("g", RETRIES, 0, 0, 4, 0, "*", 0);
         assertThat(askDuringElection(RequestCode.PULL_MESSAGE, pull)
@@ -73,7 +73,7 @@ final class CrashAfterDeletionTest {
     }
 
     @Test
-    void without_a_saved_safe_end_it_moves_no_pop_past_kept_retries() {
+    void a_restart_without_a_saved_safe_end_moves_no_pop_past_kept_retries() {
         loseSafeEnd();
         var pop = retries()
                 .add("consumerGroup", "g")

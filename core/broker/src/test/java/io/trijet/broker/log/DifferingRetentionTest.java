@@ -108,7 +108,7 @@ final class DifferingRetentionTest {
     }
 
     @Test
-    void the_careful_node_counts_while_it_is_down_and_the_others_restart() {
+    void the_longest_retention_applies_while_its_node_is_down_and_the_others_restart() {
         var world = filled();
         world.node(2).kill();
         restart(world, 0, keeping(SHORT));
@@ -225,7 +225,7 @@ final class DifferingRetentionTest {
     }
 
     @Test
-    void every_node_names_those_that_differ() {
+    void every_node_warns_about_differing_retention_settings() {
         var world = filled();
         assertThat(world.node(0).broker().warnings()).isEmpty();
 

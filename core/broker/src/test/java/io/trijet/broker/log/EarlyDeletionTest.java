@@ -74,7 +74,7 @@ final class EarlyDeletionTest {
     }
 
     @Test
-    void a_majority_of_tight_disks_is_relieved_although_the_leader_has_room() {
+    void early_deletion_runs_if_a_majority_of_disks_is_tight_although_the_leader_has_space() {
         var world = filled(ReplicationMode.RAFT, 3, "");
         for (int node = 0; node < 3; node++) if (!world.node(node).leads()) shrinkDisk(world.node(node));
 
@@ -82,7 +82,7 @@ final class EarlyDeletionTest {
     }
 
     @Test
-    void a_replica_that_restarts_still_counts_as_having_room_and_one_that_stays_away_does_not() {
+    void a_replica_that_is_down_counts_as_having_space_only_for_a_while() {
         var world = filled(ReplicationMode.RAFT, 3, "");
         shrinkDisk(world.leader());
         world.node(world.node(2).leads() ? 1 : 2).kill();

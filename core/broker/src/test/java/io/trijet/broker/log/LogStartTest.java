@@ -28,7 +28,7 @@ final class LogStartTest {
     /// The record that said so was lost with its first time as leader. Nothing is written any more, as on a full
     /// disk.
     @Test
-    void a_leader_says_again_where_the_log_begins() {
+    void a_leader_logs_the_new_log_start_again_after_its_record_was_truncated() {
         world.createTopic("logs", 1);
         for (int i = 0; i < 12; i++) world.send("logs", 0, THIRD_OF_A_SEGMENT);
         var leader = world.leader();

@@ -24,7 +24,7 @@ final class RepeatedStartsTest {
     private final ConsumerWorld.Node node = world.leader();
 
     @Test
-    void they_do_not_undo_a_deletion_that_is_not_safe_yet() {
+    void relogged_topic_starts_do_not_undo_an_uncommitted_topic_deletion() {
         world.createTopic("kept", 1, KEPT);
         world.send("kept", 0, "deleted");
         SmallLog.fill(world, 7);
@@ -39,7 +39,7 @@ final class RepeatedStartsTest {
     }
 
     @Test
-    void they_and_the_deletion_of_the_log_wait_until_they_fit_on_the_disk() {
+    void retention_waits_until_the_relogged_topic_starts_fit_on_the_disk() {
         var disk = node.machine.disk();
         disk.copyOnWrite();
         for (int i = 0; i < 1000; i++) world.createTopic("t".repeat(120) + i, 1, KEPT);

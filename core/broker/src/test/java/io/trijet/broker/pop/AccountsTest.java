@@ -150,7 +150,7 @@ final class AccountsTest {
     }
 
     @Test
-    void each_message_of_a_pulling_group_is_in_one_figure() {
+    void each_message_of_a_pulling_group_is_counted_in_exactly_one_state() {
         sendDelayed();
         sendBack(0, 1);
         sendBack(1, 10);
@@ -173,7 +173,7 @@ final class AccountsTest {
     }
 
     @Test
-    void a_popped_message_is_in_flight_until_it_comes_again() {
+    void a_popped_message_counts_as_in_flight_until_its_invisible_time_ends() {
         client.pop(client.request("T"));
         client.fail();
         send(2);
@@ -195,7 +195,7 @@ final class AccountsTest {
     }
 
     @Test
-    void what_expires_ahead_of_an_absent_group_is_counted_once_whoever_leads_and_whatever_it_commits() {
+    void expired_messages_of_an_absent_group_are_counted_once_across_failovers_and_commits() {
         commit(3);
         expireBelow(10);
         assertDropped(dropped(DropReason.RETENTION, 7));
@@ -214,7 +214,7 @@ final class AccountsTest {
     }
 
     @Test
-    void the_sweep_writes_nothing_once_it_has_counted() {
+    void the_sweep_does_not_log_the_same_drops_twice() {
         commit(3);
         pass(Duration.ofHours(2));
         var counted = view(world.leader()).state();
@@ -266,7 +266,7 @@ final class AccountsTest {
     }
 
     @Test
-    void a_new_group_has_lost_nothing() {
+    void messages_that_expired_before_a_group_started_are_not_counted_as_dropped() {
         expireBelow(10);
         commit(0);
         assertDropped();
@@ -275,7 +275,7 @@ final class AccountsTest {
     }
 
     @Test
-    void what_broadcasting_consumers_miss_is_counted_once() {
+    void messages_that_broadcasting_consumers_miss_are_counted_once() {
         expireBelow(10);
         world.heartbeat(world.leader(), client.line(), "c", "g", MessageModel.BROADCASTING);
         for (long offset : new long[] {0, 4, 4})
@@ -285,7 +285,7 @@ final class AccountsTest {
     }
 
     @Test
-    void a_stored_offset_says_nothing_about_broadcasting_consumers() {
+    void drops_of_a_broadcasting_group_ignore_its_stored_offset() {
         commit(1);
         world.heartbeat(world.leader(), client.line(), "c", "g", MessageModel.BROADCASTING);
         expireBelow(10);
@@ -339,7 +339,7 @@ final class AccountsTest {
     }
 
     @Test
-    void a_deleted_topic_takes_its_unread_popped_and_delayed_messages_with_it() {
+    void deleting_a_topic_counts_its_unread_popped_and_delayed_messages_as_dropped() {
         client.pop(client.request("T"));
         send(2);
         sendDelayed();

@@ -54,7 +54,7 @@ final class AttemptsTest {
     }
 
     @Test
-    void a_pop_group_only_fails_until_it_acknowledges() {
+    void a_pop_group_counts_as_failing_until_it_acknowledges_a_message() {
         client.popBodies("T");
         assertThat(attempts()).isEmpty();
         client.fail();
@@ -67,7 +67,7 @@ final class AttemptsTest {
     }
 
     @Test
-    void a_pulling_group_only_fails_for_a_minute_after_it_has_sent_back_all() {
+    void a_pulling_group_counts_as_failing_for_a_minute_after_it_sent_back_all_messages() {
         var pulled =
                 world.ask(world.leader(), client.line(), RequestCode.PULL_MESSAGE, ConsumerWorld.pull("g", "T", 0, 0));
         for (var message : ConsumerWorld.messages(pulled)) {

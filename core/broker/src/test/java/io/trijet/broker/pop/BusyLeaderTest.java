@@ -34,7 +34,7 @@ final class BusyLeaderTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void only_renewals_exceed_the_limit(boolean isRenewal) {
+    void only_invisible_time_renewals_may_exceed_the_limit_of_unacknowledged_appends(boolean isRenewal) {
         var world = ConsumerWorld.of(ReplicationMode.RAFT, 3, limits -> limits.with(Limit.MAX_UNACKNOWLEDGED_COUNT, 1));
         var change = popOne(world).add("trijetSameHandle", isRenewal).build();
         var line = world.connect();
@@ -70,7 +70,7 @@ final class BusyLeaderTest {
     }
 
     @Test
-    void queries_without_a_result_count_and_a_long_stall_is_busy_despite_free_memory() {
+    void waiting_queries_count_in_the_budget_and_are_rejected_as_busy_in_a_long_stall() {
         var world = ConsumerWorld.of(ReplicationMode.RAFT, 3);
         world.createTopic("T", 1);
         var leader = world.leader();

@@ -34,7 +34,7 @@ final class ChangedFilterTest {
 
     @ParameterizedTest
     @CsvSource({"TAG, b", "SQL92, TAGS = 'b'"})
-    void only_those_that_still_match_are_redelivered(String type, String expression) {
+    void only_messages_that_match_the_new_filter_are_redelivered(String type, String expression) {
         send("a", "b", "a");
         assertThat(consumer.popBodies("T")).hasSize(3);
         consumer.fail();

@@ -50,7 +50,7 @@ final class OffersTest {
     }
 
     @Test
-    void an_offer_lasts_its_full_time_from_the_response_on() {
+    void the_offer_timeout_starts_when_the_response_is_sent() {
         int offer = postOfferThatCommitsAfter(4 * SECOND);
         world.world.runFor(8 * SECOND);
 

@@ -81,14 +81,14 @@ final class PopSearchTest {
     }
 
     @Test
-    void one_step_looks_at_few_messages_of_all_queues_together() {
+    void a_search_step_scans_a_bounded_number_of_messages_across_all_queues() {
         start(16);
         for (int queueId = 0; queueId < 16; queueId++) fill(queueId, 200, 200, 10);
         assertThat(largestStep(sql(NORTH), 3, 3200)).isLessThanOrEqualTo(STEP_MESSAGES);
     }
 
     @Test
-    void a_tag_filter_takes_such_steps_too() {
+    void a_pop_with_a_tag_filter_scans_in_bounded_steps() {
         start(1);
         fill(0, 3000, 500, 10);
         assertThat(largestStep(consumer.request("T").add("exp", "north"), 0, 3000))
@@ -96,7 +96,7 @@ final class PopSearchTest {
     }
 
     @Test
-    void one_step_reads_few_bytes() {
+    void a_search_step_reads_a_bounded_number_of_bytes() {
         start(1);
         fill(0, 40, 1, 100_000);
         assertThat(largestStep(sql(NORTH), 0, 40)).isLessThanOrEqualTo(STEP_BYTES / 100_000 + 1);

@@ -121,7 +121,7 @@ final class PopTest {
     }
 
     @Test
-    void what_is_not_acknowledged_comes_again_as_another_attempt() {
+    void an_unacknowledged_message_is_redelivered_with_one_more_attempt() {
         sendSome(4);
         var first = pop();
         acknowledge(first, messages(first).getFirst());
@@ -140,7 +140,7 @@ final class PopTest {
     }
 
     @Test
-    void a_handle_is_spent_once_the_message_was_given_to_another_consumer() {
+    void a_receipt_handle_is_invalid_once_the_message_was_redelivered() {
         sendSome(1);
         var first = pop();
         world.world.runFor((INVISIBLE_MILLIS + 500) * MILLI);
@@ -195,7 +195,7 @@ final class PopTest {
     }
 
     @Test
-    void a_consumer_may_wait_to_learn_that_there_is_something_to_pop() {
+    void a_notification_request_waits_until_a_message_can_be_popped() {
         int early = postQuestion(1000);
         int late = postQuestion(10_000);
         world.world.runFor(1200 * MILLI);
@@ -214,7 +214,7 @@ final class PopTest {
     }
 
     @Test
-    void a_consumer_gets_what_lies_behind_many_messages_that_it_does_not_want() {
+    void a_pop_finds_a_matching_message_behind_many_filtered_ones() {
         for (int i = 0; i < 2 * SCANNED + 1; i++) world.send("T", 0, "other", "TAGS\u0001c\u0002");
         world.send("T", 0, "wanted", "TAGS\u0001Aa\u0002");
         assertThat(bodies(pop(fields(0).add("exp", "Aa").build()))).containsExactly("wanted");
@@ -235,7 +235,7 @@ final class PopTest {
     }
 
     @Test
-    void a_consumer_that_waits_is_served_although_its_group_was_deleted_and_made_again() {
+    void a_waiting_pop_is_served_although_its_group_is_deleted_meanwhile() {
         int asked = world.post(
                 world.leader(),
                 consumer,
@@ -253,7 +253,7 @@ final class PopTest {
     }
 
     @Test
-    void a_changed_time_counts_from_now_and_gives_a_new_handle() {
+    void changing_the_invisible_time_restarts_it_and_invalidates_the_old_handle() {
         sendSome(1);
         var popped = pop();
         var message = messages(popped).getFirst();
@@ -270,7 +270,7 @@ final class PopTest {
 
     /// A node that cannot tell its client what it popped gives the messages back: nobody has failed at them.
     @Test
-    void a_message_that_nobody_tried_does_not_come_closer_to_the_dead_letters() {
+    void suspending_a_message_does_not_count_as_a_delivery_attempt() {
         retryAtMost(1);
         world.send("T", 0, "m");
         for (int i = 0; i < 5; i++) {
@@ -291,7 +291,7 @@ final class PopTest {
     }
 
     @Test
-    void the_next_leader_knows_what_was_popped_and_what_was_acknowledged() {
+    void popped_and_acknowledged_messages_keep_their_state_after_a_failover() {
         sendSome(6);
         var popped = pop();
         var done = messages(popped).subList(0, 2);
@@ -309,7 +309,7 @@ final class PopTest {
 
     /// A node that has just started cannot know that its clock is wrong while the only other one shows another time.
     @Test
-    void what_was_popped_by_a_clock_that_is_months_ahead_comes_again_nevertheless() {
+    void a_message_popped_under_a_clock_that_is_months_ahead_is_still_redelivered() {
         sendSome(1);
         var wrong = world.leader();
         for (int number = 0; number < 3; number++) world.node(number).kill();
@@ -336,7 +336,7 @@ final class PopTest {
 
     /// Its state is that of the log's end, while its queues end where all is safe.
     @Test
-    void a_leader_that_does_not_know_yet_whether_a_popped_message_is_safe_forgets_nothing() {
+    void a_new_leader_keeps_a_popped_message_that_it_does_not_yet_know_to_be_committed() {
         world.send("T", 0, "m");
         assertThat(bodies(pop(fields(0).add("invisibleTime", 1).build()))).containsExactly("m");
         var old = world.leader();
@@ -364,7 +364,7 @@ final class PopTest {
 
     /// A later start could lie behind messages that were sent meanwhile, once retention has shortened the queue.
     @Test
-    void no_consumer_learns_that_there_is_nothing_before_the_start_of_its_group_is_safe() {
+    void an_empty_pop_response_waits_until_the_groups_start_is_committed() {
         world.settle();
         var pop = Fields.builder()
                 .addAllExcept(fields(0).build(), "consumerGroup")
@@ -410,7 +410,7 @@ final class PopTest {
     }
 
     @Test
-    void an_ordered_consumer_has_a_queue_for_itself_until_all_is_acknowledged() {
+    void an_ordered_pop_holds_its_queue_until_all_its_messages_are_acknowledged() {
         for (int i = 0; i < 4; i++) world.send("T", 0, "m" + i);
         var ordered = fields(0).add("order", true).add("maxMsgNums", 2);
         var first = pop(ordered.add("attemptId", "one").build());
@@ -447,7 +447,7 @@ final class PopTest {
     }
 
     @Test
-    void an_ordered_consumer_whose_answer_was_lost_gets_its_last_attempt_again() {
+    void an_ordered_pop_repeated_with_the_same_attempt_id_gets_the_same_message() {
         retryAtMost(0);
         world.send("T", 0, "only once");
         var ordered = fields(0).add("order", true).add("attemptId", "one").build();
@@ -458,7 +458,7 @@ final class PopTest {
     }
 
     @Test
-    void an_ordered_consumer_that_waits_goes_on_behind_a_message_that_failed_too_often() {
+    void a_waiting_ordered_pop_gets_the_next_message_after_one_is_dead_lettered() {
         retryAtMost(0);
         world.send("T", 0, "poison");
         world.send("T", 0, "next");
@@ -468,7 +468,7 @@ final class PopTest {
     }
 
     @Test
-    void an_orderly_group_gets_a_queue_in_order_whatever_its_consumers_ask_for() {
+    void an_orderly_group_is_served_in_order_even_if_the_pop_does_not_request_it() {
         configure("{\"groupName\":\"g\",\"consumeMessageOrderly\":true}");
         for (int i = 0; i < 4; i++) world.send("T", 0, "m" + i);
         assertThat(bodies(pop(fields(0).add("maxMsgNums", 2).build()))).containsExactly("m0", "m1");
@@ -476,7 +476,7 @@ final class PopTest {
     }
 
     @Test
-    void a_message_that_fails_too_often_is_among_the_dead_letters() {
+    void a_message_that_fails_too_often_becomes_a_dead_letter() {
         retryAtMost(1);
         world.send("T", 0, "poison");
         for (int attempt = 0; attempt < 2; attempt++) {
@@ -504,7 +504,7 @@ final class PopTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 100})
-    void a_group_that_pulls_again_gets_what_it_popped_and_did_not_acknowledge(int aheadDays) {
+    void a_group_that_switches_from_pop_to_pull_gets_its_unacknowledged_messages_as_retries(int aheadDays) {
         moveClocks(aheadDays);
         world.send("T", 0, "done");
         world.send("T", 0, "not done");
@@ -539,7 +539,7 @@ final class PopTest {
     }
 
     @Test
-    void a_group_at_its_limit_gets_again_what_dead_consumers_had() {
+    void a_group_at_its_limit_of_unacknowledged_messages_still_gets_redeliveries() {
         sendSome(50);
         var popped = new ArrayList<>(bodies(pop()));
         popped.addAll(bodies(pop(fields(0).add("maxMsgNums", 8).build())));
@@ -551,7 +551,7 @@ final class PopTest {
     }
 
     @Test
-    void no_ordered_message_overtakes_one_that_is_damaged_when_they_come_again() {
+    void an_ordered_redelivery_stops_before_a_damaged_message() {
         for (var body : List.of("first", "damaged", "third")) world.send("T", 0, body);
         var ordered = fields(0).add("order", true).build();
         assertThat(bodies(pop(ordered))).hasSize(3);
@@ -584,7 +584,7 @@ final class PopTest {
     }
 
     @Test
-    void a_reset_forgets_what_was_popped() {
+    void a_reset_clears_the_in_flight_state_of_popped_messages() {
         sendSome(2);
         assertThat(bodies(pop())).hasSize(2);
         var reset = Fields.builder()

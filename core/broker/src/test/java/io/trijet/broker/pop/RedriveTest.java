@@ -122,7 +122,7 @@ final class RedriveTest {
     }
 
     @Test
-    void they_come_to_this_group_only_and_count_as_lag_until_they_are_acknowledged() {
+    void redriven_messages_reach_only_their_group_and_count_as_lag_until_acknowledged() {
         var other = new PoppingClient(world, "other");
         deadLetter("T", "a", "b");
         other.acknowledgeAll(other.pop(other.request("T")));
@@ -141,7 +141,7 @@ final class RedriveTest {
     }
 
     @Test
-    void they_have_all_attempts_anew_and_can_become_dead_letters_again() {
+    void a_redriven_message_gets_all_its_attempts_and_can_be_dead_lettered_again() {
         deadLetter("T", "a");
         redriveAll();
         failTwice("T", "a");
@@ -154,7 +154,7 @@ final class RedriveTest {
     }
 
     @Test
-    void each_comes_with_its_own_topic_also_after_a_change_of_leader() {
+    void a_redriven_message_is_popped_only_from_its_own_topic_also_after_a_failover() {
         deadLetter("U", "of U");
         deadLetter("T", "of T");
         redriveAll();
@@ -170,7 +170,7 @@ final class RedriveTest {
     }
 
     @Test
-    void one_that_was_forwarded_from_another_topic_returns_to_the_topic_that_the_group_consumes() {
+    void a_redriven_message_returns_to_the_consumed_topic_despite_its_retry_topic_property() {
         world.send("T", 0, "plain");
         world.send("T", 0, "forwarded", PropertyNames.RETRY_TOPIC + "\u0001U\u0002");
         failTwice("T", "plain", "forwarded");
@@ -235,7 +235,7 @@ final class RedriveTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"NORMAL", "PRIORITY"})
-    void a_lasting_backlog_does_not_starve_them(String type) {
+    void a_steady_backlog_does_not_starve_redriven_messages(String type) {
         deadLetter("T", "a");
         world.createTopic("T", 2, "+message.type=" + type);
         redriveAll();
@@ -282,7 +282,7 @@ final class RedriveTest {
     }
 
     @Test
-    void a_consumer_that_only_asks_is_notified() {
+    void a_notification_request_reports_a_redriven_message() {
         deadLetter("T", "a");
         assertThat(consumer.ask(RequestCode.NOTIFICATION, consumer.request("T"))
                         .fields()
@@ -296,7 +296,7 @@ final class RedriveTest {
     }
 
     @Test
-    void an_ordered_group_gets_them_in_order_and_one_consumer_at_a_time() {
+    void an_ordered_group_gets_redriven_messages_in_order_and_one_consumer_at_a_time() {
         deadLetter("T", "a", "b", "c");
         consumer.configure("\"retryMaxTimes\":1,\"consumeMessageOrderly\":true");
         redriveAll();
@@ -328,7 +328,7 @@ final class RedriveTest {
     }
 
     @Test
-    void one_that_waits_for_a_pop_reaches_a_consumer_that_pulls_its_topic() {
+    void a_redriven_message_that_waits_for_a_pop_reaches_a_consumer_that_pulls_its_topic() {
         deadLetter("U", "of U");
         redriveAll();
         assertThat(consumer.popBodies("T")).isEmpty();

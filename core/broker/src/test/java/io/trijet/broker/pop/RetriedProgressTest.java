@@ -39,7 +39,7 @@ final class RetriedProgressTest {
     }
 
     @Test
-    void rocketmqs_tools_see_it_in_the_retry_topic_once_a_later_message_is_done() {
+    void rocketmq_tools_see_a_failing_message_in_the_retry_topic_once_a_later_one_is_acknowledged() {
         acknowledgeSecond(pop(2));
         popAgain("failing");
 
@@ -49,7 +49,7 @@ final class RetriedProgressTest {
     }
 
     @Test
-    void our_own_tools_see_it_in_its_topic() {
+    void our_tools_see_a_failing_message_as_lag_in_its_own_topic() {
         acknowledgeSecond(pop(2));
         popAgain("failing");
 
@@ -67,7 +67,7 @@ final class RetriedProgressTest {
     }
 
     @Test
-    void it_stays_in_its_topic_if_the_group_is_ordered() {
+    void a_failing_message_of_an_ordered_group_is_shown_in_its_own_topic() {
         acknowledgeSecond(pop(2));
         popAgain("failing");
         var ordered = ConsumerWorld.bytes("{\"groupName\":\"g\",\"consumeMessageOrderly\":true}");

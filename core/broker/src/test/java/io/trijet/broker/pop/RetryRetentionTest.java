@@ -173,7 +173,7 @@ final class RetryRetentionTest {
     }
 
     @Test
-    void a_redrive_is_known_for_as_long_as_its_dead_letter() {
+    void a_redrive_history_outlives_the_log_and_expires_with_its_dead_letter() {
         fail("redriven", -1);
         fail("left", -1);
         var letters = SmallLog.oldest(world, LETTERS);

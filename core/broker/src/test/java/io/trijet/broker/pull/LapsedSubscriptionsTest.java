@@ -52,7 +52,7 @@ final class LapsedSubscriptionsTest {
     }
 
     @Test
-    void they_are_served_until_the_next_heartbeat_is_overdue() {
+    void subscriptions_of_a_disconnected_consumer_are_served_until_its_heartbeat_is_overdue() {
         long before = usedBytes();
         disconnect(register("c1", MessageModel.BROADCASTING, 100));
         assertThat(usedBytes()).isGreaterThan(before);
@@ -78,7 +78,7 @@ final class LapsedSubscriptionsTest {
 
     /// The consumer might move on to a node that has restarted since, and so has never known its subscription.
     @Test
-    void a_node_that_steps_down_waits_for_their_heartbeat() {
+    void a_node_that_steps_down_waits_for_the_heartbeat_of_a_disconnected_broadcasting_consumer() {
         disconnect(register("c1", MessageModel.BROADCASTING, 100));
         var steppedDown = new ArrayList<Boolean>();
 

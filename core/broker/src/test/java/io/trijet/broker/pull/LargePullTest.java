@@ -183,7 +183,7 @@ final class LargePullTest {
     }
 
     @Test
-    void a_filter_that_picks_from_a_batch_does_not_verify_it_a_thousand_times() {
+    void a_filtered_pull_reads_a_bounded_number_of_ranges_from_one_batch() {
         var scan = new PullScan(0, Subscription.ofTags("T", "even", 1), new PullScan.Room(1024, 8 << 20));
 
         scan.examine(IntStream.range(0, 2000)

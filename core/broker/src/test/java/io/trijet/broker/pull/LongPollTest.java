@@ -51,7 +51,7 @@ final class LongPollTest {
     }
 
     @Test
-    void a_pull_that_nothing_comes_for_is_answered_when_its_time_is_over() {
+    void a_long_poll_without_messages_returns_not_found_at_its_timeout() {
         world.createTopic("T", 4);
         world.heartbeat(world.leader(), consumer, "c1", "g", "T", "*");
         long asked = world.world.nanos();
@@ -123,7 +123,7 @@ final class LongPollTest {
     }
 
     @Test
-    void a_pull_goes_on_waiting_when_a_member_says_the_same_again() {
+    void a_long_poll_keeps_waiting_when_the_same_subscription_is_registered_again() {
         world.createTopic("T", 4);
         subscribe("a", 1);
         int waiting = pullAndWait(pull("g", "T", 0, 0));
@@ -158,7 +158,7 @@ final class LongPollTest {
     }
 
     @Test
-    void a_wait_that_ends_without_a_match_says_how_far_it_looked() {
+    void a_long_poll_that_times_out_without_a_match_returns_the_next_offset_to_scan() {
         world.createTopic("T", 4);
         world.heartbeat(world.leader(), consumer, "c1", "g", "T", "a");
         int waiting = world.post(world.leader(), consumer, RequestCode.PULL_MESSAGE, pull("g", "T", 0, 0));
@@ -219,7 +219,7 @@ final class LongPollTest {
     }
 
     @Test
-    void others_are_served_while_very_many_pulls_are_answered_that_wait_at_one_queue() {
+    void other_requests_are_served_while_many_long_polls_on_one_queue_complete() {
         world.createTopic("T", 1);
         world.heartbeat(world.leader(), consumer, "c1", "g", "T", "*");
         int[] waiting = new int[3 * LongPolls.MAX_AT_ONCE.standard() + 1];
@@ -243,7 +243,7 @@ final class LongPollTest {
     }
 
     @Test
-    void one_pull_more_than_may_wait_is_rejected_with_the_limits_name() {
+    void a_long_poll_above_the_limit_is_rejected_with_the_limits_name() {
         var small = ConsumerWorld.single(
                 limits -> limits.with(Limit.MAX_WAITING_PULLS, 3).with(Limit.MAX_WAITING_PULLS_PER_CONNECTION, 2));
         small.createTopic("T", 4);

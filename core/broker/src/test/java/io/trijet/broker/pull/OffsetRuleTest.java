@@ -33,7 +33,7 @@ final class OffsetRuleTest {
         "9, 0, 5, 8, moved 8, later",
         "-1, 0, 5, 5, moved 0, at leader",
     })
-    void every_place_of_an_offset_has_one_answer(
+    void the_decision_for_an_offset_depends_on_its_position_in_the_range_and_on_the_role(
             long offset, long min, long visible, long next, String leader, String follower) {
         var range = new Range(min, visible, next);
 

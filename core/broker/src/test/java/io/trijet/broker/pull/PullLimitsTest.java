@@ -249,7 +249,7 @@ final class PullLimitsTest {
     }
 
     @Test
-    void a_large_message_wakes_few_pulls_in_one_step() {
+    void long_polls_woken_by_a_large_message_are_served_in_several_steps() {
         var pulls = IntStream.range(0, 20)
                 .map(_ -> world.post(leader, consumer, RequestCode.PULL_MESSAGE, pull("g", "T", 0, 0)))
                 .toArray();
@@ -265,7 +265,7 @@ final class PullLimitsTest {
 
     /// Each pull returns a few kilobytes, but verifies the whole batch.
     @Test
-    void a_large_batch_wakes_few_pulls_in_one_step() {
+    void long_polls_woken_by_a_large_batch_are_served_in_several_steps() {
         var pulls = IntStream.range(0, 20)
                 .map(_ -> world.post(leader, consumer, RequestCode.PULL_MESSAGE, pull("g", "T", 0, 0)))
                 .toArray();

@@ -56,7 +56,7 @@ final class PullSituationsTest {
     }
 
     @Test
-    void at_most_thirty_two_messages_are_given_at_once() {
+    void a_pull_returns_at_most_32_messages() {
         for (int i = 0; i < 40; i++) world.send("T", 1, "m" + i);
 
         var answer = ask(atOnce("g", "T", 1, 0));
@@ -67,7 +67,7 @@ final class PullSituationsTest {
     }
 
     @Test
-    void at_most_256_kib_are_given_at_once_and_one_message_always() {
+    void a_pull_returns_at_most_256_kib_but_always_one_message() {
         var large = String.join("", Collections.nCopies(100 << 10, "x"));
         for (int i = 0; i < 4; i++) world.send("T", 1, large);
         assertThat(bodies(ask(atOnce("g", "T", 1, 0)))).hasSize(2);
@@ -78,7 +78,7 @@ final class PullSituationsTest {
     }
 
     @Test
-    void messages_of_one_batch_and_of_many_records_come_back_to_back() {
+    void a_pull_returns_batched_and_single_messages_in_one_response() {
         for (int i = 0; i < 3; i++) world.send("T", 1, "single" + i);
         world.sendBatch("T", 1, "batch0", "batch1", "batch2");
         world.send("T", 1, "last");
@@ -89,7 +89,7 @@ final class PullSituationsTest {
     }
 
     @Test
-    void when_nothing_matches_the_consumer_goes_on_past_what_was_looked_at() {
+    void a_pull_without_a_match_advances_past_the_scanned_messages() {
         for (int i = 0; i < 5; i++) world.send("T", 1, "other", "TAGS\u0001b\u0002");
         world.heartbeat(world.leader(), consumer, "c1", "g", MessageModel.CLUSTERING, Subscription.ofTags("T", "a", 2));
 
@@ -100,7 +100,7 @@ final class PullSituationsTest {
     }
 
     @Test
-    void at_the_end_without_waiting_nothing_is_found() {
+    void a_short_poll_at_the_end_of_a_queue_returns_not_found() {
         world.send("T", 1, "m");
 
         var atEnd = ask(atOnce("g", "T", 1, 1));

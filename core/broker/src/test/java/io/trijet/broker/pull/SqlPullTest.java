@@ -51,7 +51,7 @@ final class SqlPullTest {
     }
 
     @Test
-    void only_what_matches_is_given() {
+    void a_pull_returns_only_messages_that_match_the_sql_filter() {
         send("cheap", 5, "eu");
         send("first", 11, "eu");
         send("far", 12, "us");
@@ -65,7 +65,7 @@ final class SqlPullTest {
     }
 
     @Test
-    void messages_of_a_batch_are_looked_at_one_by_one() {
+    void messages_of_a_batch_are_filtered_individually() {
         subscribe("price IS NULL", 2);
         send("single", 1, "eu");
         world.sendBatch("T", 0, "batch0", "batch1", "batch2");
@@ -75,7 +75,7 @@ final class SqlPullTest {
     }
 
     @Test
-    void a_consumer_that_nothing_matches_for_goes_on_past_all_of_it() {
+    void a_pull_without_a_match_advances_past_all_scanned_messages() {
         for (int i = 0; i < FilteredMessages.STEP_MESSAGES.standard() + 50; i++) send("cheap", 1, "eu");
 
         var answer = ask(0);
@@ -85,7 +85,7 @@ final class SqlPullTest {
     }
 
     @Test
-    void one_pull_looks_at_so_many_messages_at_most() {
+    void a_pull_scans_a_limited_number_of_messages() {
         var batch = Collections.nCopies(1500, "x").toArray(String[]::new);
         for (int i = 0; i < 12; i++) world.sendBatch("T", 0, batch);
 
@@ -104,7 +104,7 @@ final class SqlPullTest {
     }
 
     @Test
-    void a_waiting_pull_sleeps_on_when_the_new_message_does_not_match() {
+    void a_long_poll_keeps_waiting_if_a_new_message_does_not_match() {
         int waiting = world.post(world.leader(), consumer, RequestCode.PULL_MESSAGE, pull("g", "T", 0, 0));
         send("cheap", 1, "eu");
         world.world.runFor(SECOND);
@@ -117,7 +117,7 @@ final class SqlPullTest {
     }
 
     @Test
-    void a_wait_that_ends_without_a_match_says_how_far_it_looked() {
+    void a_long_poll_that_times_out_without_a_match_returns_the_next_offset_to_scan() {
         int waiting = world.post(world.leader(), consumer, RequestCode.PULL_MESSAGE, pull("g", "T", 0, 0));
         for (int i = 0; i < 3; i++) send("cheap", 1, "eu");
         world.world.runFor(20 * SECOND);

@@ -81,7 +81,7 @@ final class RetryTest {
     }
 
     @Test
-    void a_failed_message_comes_back_after_ten_seconds_with_one_more_try() {
+    void a_failed_message_is_retried_after_ten_seconds_with_its_count_increased() {
         world.send("T", 0, "hello", "TAGS\u0001a\u0002KEYS\u0001k\u0002");
         var original = consume("T", 0);
         long sentBack = world.world.nanos();
@@ -104,7 +104,7 @@ final class RetryTest {
     }
 
     @Test
-    void the_consumer_may_say_how_long_it_wants_to_wait() {
+    void a_send_back_may_choose_its_delay_level() {
         world.send("T", 0, "hello");
         long sentBack = world.world.nanos();
         sendBack(consume("T", 0), 1);
@@ -113,7 +113,7 @@ final class RetryTest {
     }
 
     @Test
-    void a_retry_delay_that_is_configured_is_that_of_every_try() {
+    void a_configured_retry_delay_overrides_the_delay_level() {
         var fixed = ConsumerWorld.configured(
                 ReplicationMode.SINGLE,
                 1,
@@ -203,7 +203,7 @@ final class RetryTest {
 
     /// Whoever sends it again with its properties does not wait.
     @Test
-    void a_dead_letter_names_no_delay() {
+    void a_dead_letter_has_no_delay_property() {
         world.send("T", 0, "hello", "TIMER_DELAY_MS\u0001500\u0002");
         world.world.runFor(SECOND);
         assertThat(sendBack(consume("T", 0), -1).code()).isEqualTo(ResponseCode.SUCCESS);
@@ -211,7 +211,7 @@ final class RetryTest {
     }
 
     @Test
-    void what_an_ordered_consumer_gives_up_is_a_dead_letter_like_any_other() {
+    void a_retry_sent_by_an_ordered_consumer_becomes_a_regular_dead_letter() {
         var lock = new QueueLockRequest("g", "c1", List.of(new MessageQueue("T", ConsumerWorld.SHARD, 0)));
         assertThat(world.ask(world.leader(), consumer, RequestCode.LOCK_BATCH_MQ, Fields.NONE, lock.encode())
                         .code())
@@ -235,7 +235,7 @@ final class RetryTest {
     }
 
     @Test
-    void what_a_client_sends_to_the_retry_topic_itself_waits_too() {
+    void a_message_sent_directly_to_the_retry_topic_is_delayed_too() {
         world.send("%RETRY%g", 0, "by myself", "DELAY\u00013\u0002RETRY_TOPIC\u0001T\u0002");
         long sent = world.world.nanos();
 
@@ -264,7 +264,7 @@ final class RetryTest {
 
     /// A pull consumer may fail before its first heartbeat.
     @Test
-    void a_group_that_is_not_known_yet_gets_its_messages_back() {
+    void a_send_back_for_an_unknown_group_is_delivered_as_a_retry() {
         var sent = world.send("T", 0, "hello");
         long offset = MessageId.parse(Objects.requireNonNull(sent.fields().get("msgId")))
                 .physicalOffset();
@@ -279,7 +279,7 @@ final class RetryTest {
     }
 
     @Test
-    void an_unknown_group_is_rejected_if_consuming_makes_none() {
+    void a_send_back_for_an_unknown_group_is_rejected_without_automatic_creation() {
         var strict = ConsumerWorld.configured(
                 ReplicationMode.SINGLE, 1, settings -> settings.with(new AutoCreation(true, false, 8)));
         var answer = strict.ask(

@@ -54,13 +54,13 @@ class SendRulesTest {
     private @Nullable String tooNew;
 
     @Test
-    void an_ordinary_send_goes_where_it_says() {
+    void an_ordinary_send_goes_to_the_requested_queue() {
         queueId = 3;
         assertThat(decide()).isEqualTo(new Decision.Accept(TopicConfig.of("T", 4, 6), false, 3));
     }
 
     @Test
-    void nothing_is_taken_while_the_node_cannot_write_whatever_else_is_wrong() {
+    void a_node_that_cannot_write_rejects_a_send_before_any_other_check() {
         rejection = "node n1 does not lead";
         topicName = "not a name";
         assertRejected(ResponseCode.SERVICE_NOT_AVAILABLE, "node n1 does not lead");
@@ -82,7 +82,7 @@ class SendRulesTest {
 
     @ParameterizedTest
     @CsvSource({"4, 4", "8, 8", "9, 8", "1, 1", "0, 1", "-5, 1"})
-    void an_unknown_topic_is_made_in_the_templates_image(int asked, int queues) {
+    void an_unknown_topic_is_created_from_the_template_topic(int asked, int queues) {
         topic = null;
         assertThat(SendRules.decide(send(asked), facts()))
                 .isEqualTo(new Decision.Accept(TopicConfig.of("T", queues, 6), true, 0));
@@ -108,7 +108,7 @@ class SendRulesTest {
     }
 
     @Test
-    void a_topic_that_may_only_be_read_takes_nothing() {
+    void a_read_only_topic_rejects_sends() {
         topic = TopicConfig.of("T", 4, 4);
         assertRejected(ResponseCode.NO_PERMISSION, "permission 4");
     }
@@ -155,7 +155,7 @@ class SendRulesTest {
         "TIMER_DELAY_MS, 2, 0, 1002",
         "TIMER_DELIVER_MS, 2000, 0, 2000"
     })
-    void a_delayed_message_is_delivered_when_it_says(String name, String value, int level, long due) {
+    void a_delayed_message_gets_its_schedule_and_a_delayed_batch_is_rejected(String name, String value, int level, long due) {
         properties = MessageProperties.of(Map.of(name, value));
         assertThat(decide())
                 .isEqualTo(new Decision.Accept(
@@ -175,7 +175,7 @@ class SendRulesTest {
     }
 
     @Test
-    void so_many_messages_may_wait_and_no_more() {
+    void max_delayed_messages_limits_delayed_sends_but_not_retries() {
         properties = MessageProperties.of(Map.of("DELAY", "1"));
         delayedCount = 9_999_999;
         assertThat(decide()).isInstanceOf(Decision.Accept.class);
@@ -188,7 +188,7 @@ class SendRulesTest {
 
     @ParameterizedTest
     @CsvSource({"INNER_MULTI_DISPATCH, %LMQ%x, light queues", "__LITE_TOPIC, l, lite topics"})
-    void what_would_have_no_effect_is_rejected_by_name(String name, String value, String why) {
+    void a_property_without_effect_is_rejected_by_name_except_in_a_retry(String name, String value, String why) {
         properties = MessageProperties.of(Map.of(name, value));
         assertRejected(ResponseCode.MESSAGE_ILLEGAL, why + " ");
         topicName = "%RETRY%g";
@@ -212,7 +212,7 @@ class SendRulesTest {
     }
 
     @Test
-    void a_batch_takes_a_message_with_a_priority_only_into_that_prioritys_queue() {
+    void a_batched_message_with_a_priority_is_accepted_only_in_the_queue_of_that_priority() {
         var topic = TopicConfig.of("T", 4, Permission.READ_WRITE);
         var part = MessageProperties.of(Map.of("_SYS_MSG_PRIORITY_", "2"));
 
@@ -225,7 +225,7 @@ class SendRulesTest {
     }
 
     @Test
-    void a_transactional_message_is_taken_if_it_is_not_delayed() {
+    void a_transactional_message_is_accepted_unless_it_is_delayed() {
         properties = MessageProperties.of(Map.of("TRAN_MSG", "true"));
         assertThat(decide()).isInstanceOf(Decision.Accept.class);
         properties = MessageProperties.of(Map.of("TRAN_MSG", "true", "DELAY", "3"));
@@ -234,7 +234,7 @@ class SendRulesTest {
 
     /// As in RocketMQ's broker: only its proxy goes by the attribute.
     @Test
-    void a_topic_takes_all_types_of_messages_whatever_it_is_for() {
+    void a_topic_accepts_all_message_types_regardless_of_its_declared_type() {
         topic = new TopicConfig("T", 4, 4, 6, 0, false, new TreeMap<>(Map.of("message.type", "NORMAL")));
         for (var kind : new String[] {"TRAN_MSG", "DELAY", "__SHARDINGKEY"}) {
             properties = MessageProperties.of(Map.of(kind, kind.equals("DELAY") ? "1" : "true"));
@@ -243,7 +243,7 @@ class SendRulesTest {
     }
 
     @Test
-    void what_a_consumer_gives_back_may_have_grown_by_the_brokers_properties() {
+    void a_retry_may_exceed_the_limit_on_properties() {
         topicName = "%RETRY%g";
         topic = TopicConfig.of("%RETRY%g", 1, 6);
         group = GroupConfig.named("g");
@@ -252,7 +252,7 @@ class SendRulesTest {
     }
 
     @Test
-    void a_message_comes_back_to_its_groups_retry_topic_with_its_delay() {
+    void a_send_to_the_retry_topic_is_scheduled_with_its_delay() {
         topicName = "%RETRY%g";
         topic = null;
         group = GroupConfig.named("g");
@@ -267,7 +267,7 @@ class SendRulesTest {
     }
 
     @Test
-    void what_an_ordered_consumer_gives_up_goes_to_the_dead_letters() {
+    void a_retry_from_an_ordered_consumer_goes_to_the_dead_letter_topic() {
         topicName = "%RETRY%g";
         topic = TopicConfig.of("%RETRY%g", 1, 6);
         group = GroupConfig.named("g");
@@ -279,7 +279,7 @@ class SendRulesTest {
     }
 
     @Test
-    void a_dead_letter_that_an_operator_sends_again_reaches_ordered_consumers() {
+    void a_dead_letter_resent_by_an_operator_reaches_ordered_consumers() {
         topicName = "%RETRY%g";
         topic = TopicConfig.of("%RETRY%g", 1, 6);
         group = GroupConfig.named("g");
@@ -297,7 +297,7 @@ class SendRulesTest {
 
     @ParameterizedTest
     @CsvSource({"16, -1, %RETRY%g", "17, -1, %DLQ%g", "3, 3, %RETRY%g", "4, 3, %DLQ%g"})
-    void a_message_that_came_back_too_often_goes_to_the_dead_letters(int times, int max, String target) {
+    void a_message_with_too_many_retries_goes_to_the_dead_letter_topic(int times, int max, String target) {
         topicName = "%RETRY%g";
         topic = TopicConfig.of("%RETRY%g", 1, 6);
         group = GroupConfig.named("g");
@@ -311,7 +311,7 @@ class SendRulesTest {
     }
 
     @Test
-    void dead_letters_that_exist_are_not_made_again() {
+    void an_existing_dead_letter_topic_is_not_created_again() {
         topicName = "%RETRY%g";
         group = GroupConfig.named("g");
         reconsumeTimes = 99;
@@ -320,7 +320,7 @@ class SendRulesTest {
     }
 
     @Test
-    void a_batch_does_not_come_back() {
+    void a_batch_to_the_retry_topic_is_rejected() {
         topicName = "%RETRY%g";
         topic = TopicConfig.of("%RETRY%g", 1, 6);
         group = GroupConfig.named("g");

@@ -80,7 +80,7 @@ final class DelayedMessagesTest {
     }
 
     @Test
-    void a_message_comes_when_it_is_due_and_not_before() {
+    void a_delayed_message_is_delivered_when_it_is_due_and_not_before() {
         var world = single();
         world.send("T", 0, "in 5 s", delay(5_000));
         world.send("T", 0, "in 1 s", "DELAY\u00011\u0002");
@@ -106,7 +106,7 @@ final class DelayedMessagesTest {
 
     @ParameterizedTest
     @EnumSource(names = {"SYNC", "RAFT"})
-    void a_change_of_leader_neither_loses_nor_repeats_one(ReplicationMode mode) {
+    void a_leader_change_neither_loses_nor_duplicates_a_delayed_message(ReplicationMode mode) {
         var world = ConsumerWorld.of(mode, 3);
         world.createTopic("T", 1);
         var sent = IntStream.range(0, 200).mapToObj(Integer::toString).toList();
@@ -172,7 +172,7 @@ final class DelayedMessagesTest {
 
     /// A producer that hears no answer sends the message again, with the same id and time.
     @Test
-    void a_recall_takes_back_each_copy_of_a_message_that_was_sent_again() {
+    void a_recall_cancels_every_duplicate_of_a_resent_message() {
         var world = single();
         long due = world.leader().machine().clock().wallMillis() + 10_000;
         var properties = "TIMER_DELIVER_MS\u0001" + due + "\u0002UNIQ_KEY\u00010A0B\u0002";
@@ -229,7 +229,7 @@ final class DelayedMessagesTest {
     }
 
     @Test
-    void a_recall_that_is_not_safe_yet_is_not_confirmed_to_who_asks_again() {
+    void a_repeated_recall_is_not_confirmed_before_the_first_is_committed() {
         var world = ConsumerWorld.of(ReplicationMode.RAFT, 3);
         world.createTopic("T", 1);
         var handle = handle(world.send("T", 0, "recalled", delay(60_000)));
@@ -387,7 +387,7 @@ final class DelayedMessagesTest {
     }
 
     @Test
-    void a_lost_index_is_made_again_from_the_log() {
+    void a_lost_timer_index_is_rebuilt_from_the_log() {
         var world = single();
         world.send("T", 0, "before");
         for (int i = 0; i < 50; i++) world.send("T", 0, "m" + i, delay(30_000 + i));
@@ -402,7 +402,7 @@ final class DelayedMessagesTest {
     }
 
     @Test
-    void what_many_want_at_once_comes_in_the_order_of_its_time() {
+    void thousands_of_delayed_messages_are_delivered_in_order_of_their_due_time() {
         var world = single();
         for (int i = 0; i < 3000; i++) world.send("T", 0, Integer.toString(i), delay(60_000 - i));
         world.world.runFor(61 * SECOND);

@@ -47,7 +47,7 @@ final class DelayedSpaceTest {
     }
 
     @Test
-    void they_push_nothing_out_of_a_log_whose_size_limit_is_lowered() {
+    void delayed_messages_do_not_push_other_messages_out_of_a_size_limited_log() {
         var world = world(DAY, Long.MAX_VALUE);
         world.send("T", 0, "before");
         SmallLog.fill(world, 3);
@@ -71,7 +71,7 @@ final class DelayedSpaceTest {
     }
 
     @Test
-    void an_idle_log_does_not_copy_them_in_every_retention_period() {
+    void an_idle_log_does_not_copy_its_delayed_messages_in_every_retention_period() {
         var world = world(Duration.ofSeconds(5), Long.MAX_VALUE);
         delay(world, 20, DAY);
         SmallLog.fill(world, 5);
@@ -97,7 +97,7 @@ final class DelayedSpaceTest {
 
     @Test
     @Tag("limit:max-delayed-bytes")
-    void on_a_disk_that_they_make_tight_they_are_rejected_and_nothing_is_deleted() {
+    void delayed_sends_are_rejected_on_a_disk_that_they_make_tight_and_nothing_is_deleted() {
         var world = world(DAY, Long.MAX_VALUE);
         world.send("T", 0, "oldest");
         SmallLog.fill(world, 10);
@@ -125,7 +125,7 @@ final class DelayedSpaceTest {
     }
 
     @Test
-    void a_disk_that_they_have_filled_still_takes_their_delivery() {
+    void due_messages_are_delivered_on_a_disk_that_delayed_messages_have_filled() {
         var world = world(DAY, Long.MAX_VALUE);
         delay(world, 40, DAY);
         world.send("T", 0, "due", SmallLog.delay(10_000));
@@ -172,7 +172,7 @@ final class DelayedSpaceTest {
     }
 
     @Test
-    void a_corrupt_one_stops_neither_the_count_nor_the_size_limit() {
+    void a_corrupt_delayed_message_blocks_neither_the_byte_count_nor_the_size_limit() {
         var world = world(DAY, Long.MAX_VALUE);
         world.send("T", 0, "old");
         SmallLog.fill(world, 8);
@@ -194,7 +194,7 @@ final class DelayedSpaceTest {
     }
 
     @Test
-    void a_due_one_that_is_repaired_on_a_full_disk_is_not_deleted_with_the_log() {
+    void a_due_message_that_is_repaired_on_a_full_disk_is_not_deleted_with_the_log() {
         var world = world(DAY, 2 << 20);
         world.send("later", 0, "DAMAGE-ME", SmallLog.delay(30_000));
         SmallLog.fill(world, 1);

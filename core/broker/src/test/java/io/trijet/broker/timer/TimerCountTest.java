@@ -56,7 +56,7 @@ final class TimerCountTest {
     }
 
     @Test
-    void it_is_exact_after_deliveries_recalls_copies_restarts_and_snapshots() {
+    void the_timer_count_is_exact_after_deliveries_recalls_copies_restarts_and_snapshots() {
         for (int i = 0; i < 300; i++) world.send("T", 0, "m" + i, HOUR);
         long bytes = bytes();
         var handle = Objects.requireNonNull(

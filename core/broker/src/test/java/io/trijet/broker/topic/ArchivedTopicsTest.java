@@ -167,7 +167,7 @@ final class ArchivedTopicsTest {
 
     @Test
     @Tag("long")
-    void consumers_read_on_from_the_archive_whoever_leads_and_new_replicas_do_too() {
+    void archived_messages_stay_readable_after_a_failover_and_on_new_replicas() {
         archive(5);
         assertAllIsRead();
         world.leader().kill();
@@ -186,7 +186,7 @@ final class ArchivedTopicsTest {
 
     @Test
     @Tag("long")
-    void while_the_archive_is_down_messages_stay_and_whoever_wants_archived_ones_is_notified() {
+    void during_an_archive_outage_local_messages_stay_and_pulls_of_archived_ones_fail() {
         archive(3);
         int objects = archive.names().size();
         archive.startOutage(Long.MAX_VALUE / 4);
@@ -208,7 +208,7 @@ final class ArchivedTopicsTest {
 
     @Test
     @Tag("long")
-    void what_is_too_old_is_deleted_from_the_archive_after_the_grace_period_whoever_leads() {
+    void expired_objects_are_deleted_after_the_grace_period_despite_a_leader_change() {
         archive(4);
         var objects = archive.names();
         pass(Duration.ofDays(31));
@@ -240,7 +240,7 @@ final class ArchivedTopicsTest {
 
     @Test
     @Tag("long")
-    void a_cluster_that_is_formed_anew_with_the_same_id_deletes_nothing_of_the_old_one() {
+    void a_new_cluster_with_the_same_id_deletes_no_archived_object_of_the_old_one() {
         archive(4);
         var anew = ConsumerWorld.of(ReplicationMode.RAFT, NODES);
         var shared = archive.copyIn(anew.world);

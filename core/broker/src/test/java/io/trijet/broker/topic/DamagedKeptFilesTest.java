@@ -129,7 +129,7 @@ final class DamagedKeptFilesTest {
     }
 
     @Test
-    void rot_is_found_and_repaired_before_anybody_reads() {
+    void the_scrubber_finds_and_repairs_a_damaged_kept_file() {
         var cluster = new Cluster(ReplicationMode.RAFT, 3);
         cluster.rot(1, 2);
         cluster.scrub();
@@ -205,7 +205,7 @@ final class DamagedKeptFilesTest {
     }
 
     @Test
-    void what_no_replica_has_is_reported_and_asked_for_less_and_less_often() {
+    void damage_on_all_replicas_is_reported_and_its_repair_retried_with_backoff() {
         var cluster = new Cluster(ReplicationMode.SYNC, 2);
         for (int node = 0; node < 2; node++) cluster.rot(node, 2);
         cluster.scrub();

@@ -55,7 +55,7 @@ final class DeletedTopicTest {
     }
 
     @Test
-    void nobody_sees_the_old_messages() {
+    void messages_of_a_deleted_topic_are_hidden_from_pulls_and_queries() {
         assertThat(number(ask(RequestCode.GET_MIN_OFFSET, queue().build()), "offset"))
                 .isEqualTo(3);
         var search = queue().add("timestamp", 0).build();
@@ -79,7 +79,7 @@ final class DeletedTopicTest {
     }
 
     @Test
-    void every_replica_hides_them_also_after_a_restart() {
+    void every_replica_hides_the_messages_of_a_deleted_topic_also_after_a_restart() {
         world.send("T", 0, "new");
         world.settle();
         for (int round = 0; round < 2; round++) {
@@ -95,7 +95,7 @@ final class DeletedTopicTest {
 
     /// Behind a load balancer, it cannot follow the advice to ask the leader.
     @Test
-    void a_consumer_that_stays_at_a_follower_is_moved_past_them() {
+    void a_consumer_at_a_follower_is_moved_past_the_messages_of_a_deleted_topic() {
         var follower = world.node(1);
         var pinned = world.connect();
         world.heartbeat(follower, pinned, "c1", "g", "T", "*");
@@ -110,7 +110,7 @@ final class DeletedTopicTest {
 
     /// A client that is told nothing may begin at the end.
     @Test
-    void a_new_group_begins_with_the_first_message() {
+    void a_new_group_starts_at_the_first_message_of_the_recreated_topic() {
         world.send("T", 0, "new");
         world.settle();
         world.heartbeat(world.leader(), line, "c1", "g", "T", "*");
@@ -123,7 +123,7 @@ final class DeletedTopicTest {
 
     /// As `deleteSubGroup` does, which also deletes the group's retry topic.
     @Test
-    void a_group_that_is_made_again_gets_no_old_retries() {
+    void a_recreated_group_gets_no_old_retries() {
         world.send("T", 0, "failed");
         world.settle();
         world.heartbeat(world.leader(), line, "c1", "g", "T", "*");

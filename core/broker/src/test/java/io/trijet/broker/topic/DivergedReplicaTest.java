@@ -29,7 +29,7 @@ final class DivergedReplicaTest {
     private static final String FILLER = "n".repeat(340_000);
 
     @Test
-    void it_gets_the_older_messages_of_an_ordinary_topic() {
+    void a_diverged_replica_gets_the_older_messages_of_an_ordinary_topic() {
         var pair = new Pair("");
         pair.failOverAfter(24);
         pair.write(pair.leader, "old ", 20);
@@ -41,7 +41,7 @@ final class DivergedReplicaTest {
     }
 
     @Test
-    void it_keeps_the_messages_of_a_recreated_topic() {
+    void a_diverged_replica_keeps_the_messages_of_a_recreated_topic() {
         var pair = new Pair(KEPT);
         pair.failOverAfter(24);
         pair.write(pair.leader, "old ", 20);
@@ -53,7 +53,7 @@ final class DivergedReplicaTest {
     }
 
     @Test
-    void it_keeps_the_messages_of_a_topic_whose_retention_was_raised() {
+    void a_diverged_replica_keeps_the_messages_of_a_topic_whose_retention_was_raised() {
         var pair = new Pair("+reserve.time=1");
         pair.failOverAfter(24);
         pair.write(pair.leader, "old ", 20);
@@ -74,7 +74,7 @@ final class DivergedReplicaTest {
     /// The leader's log begins at 0, below the replica's or near it, or it ends below the replica's last kept message.
     @ParameterizedTest
     @CsvSource({"24, 7", "30, 20", "24, 24", "48, 20"})
-    void nothing_remains_of_its_lost_history(int lostCount, int newCount) {
+    void a_diverged_replica_retains_no_message_of_its_lost_history(int lostCount, int newCount) {
         var pair = new Pair(KEPT);
         var entries = pair.write(pair.former, "common ", 1);
         pair.failOverAfter(lostCount);
@@ -90,7 +90,7 @@ final class DivergedReplicaTest {
     /// and reset the log; later ones reset the indexes.
     @ParameterizedTest
     @ValueSource(ints = {7, 18, 21})
-    void a_power_cut_during_the_install_leaves_nothing_of_its_lost_history(int newCount) {
+    void a_power_cut_during_the_install_leaves_no_message_of_the_lost_history(int newCount) {
         for (int call = 1; call <= 32; call *= 2) {
             var pair = new Pair(KEPT);
             pair.failOverAfter(21);
@@ -106,7 +106,7 @@ final class DivergedReplicaTest {
 
     /// Its last kept record is common to both logs, but that record's file covers positions past the divergence.
     @Test
-    void it_gets_the_kept_messages_of_positions_where_its_lost_history_had_none() {
+    void a_diverged_replica_gets_kept_messages_at_positions_where_its_lost_history_had_none() {
         var pair = new Pair(KEPT);
         // With this padding, kept files are too large to be merged.
         var padding = " ".repeat(70_000);

@@ -128,7 +128,7 @@ final class KeptPromotionTest {
 
     /// The first one cannot list all terms of its tail, so its log will begin at a checkpoint, past the donor's start.
     @Test
-    void it_gets_the_kept_messages_from_a_node_that_does_not_lead() {
+    void a_promoted_replica_gets_the_kept_messages_from_a_node_that_does_not_lead() {
         var entries = diverge("entry ", 512);
 
         promoteTheFirst();
@@ -167,7 +167,7 @@ final class KeptPromotionTest {
     /// An interrupted promotion is taken up by the node itself, which tries in rounds. The kept file needs several
     /// pieces, so it arrives long after the log.
     @Test
-    void it_does_not_lead_before_it_has_them_however_many_rounds_that_takes() {
+    void a_promoted_replica_leads_only_once_it_has_the_kept_messages_even_after_a_restart() {
         var entries = diverge("e".repeat(400), 0);
         promoteTheFirst();
         var meter = second.machine().meter();

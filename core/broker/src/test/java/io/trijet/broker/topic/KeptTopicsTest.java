@@ -142,7 +142,7 @@ final class KeptTopicsTest {
     }
 
     @Test
-    void so_many_searches_run_at_a_time_and_one_more_is_rejected() {
+    void a_key_search_beyond_32_concurrent_ones_is_rejected_as_busy() {
         createTopic("audit", "+reserve.time=720");
         createTopic("logs", "");
         for (int hour = 0; hour < 2; hour++) writeForAnHour();
@@ -198,7 +198,7 @@ final class KeptTopicsTest {
     }
 
     @Test
-    void a_damaged_copy_is_not_served_and_comes_anew_from_another_node() {
+    void a_damaged_kept_message_is_not_served_and_is_fetched_from_another_node() {
         createTopic("audit", "+reserve.time=720");
         createTopic("logs", "");
         world.heartbeat(world.leader(), line, "reader", "readers", "audit", "*");
@@ -218,7 +218,7 @@ final class KeptTopicsTest {
 
     /// The first node has no room for copies, and so still has everything in its log.
     @Test
-    void a_damaged_copy_comes_from_the_node_that_has_one() {
+    void a_damaged_kept_file_is_repaired_from_the_node_that_has_kept_files() {
         createTopic("audit", "+reserve.time=720");
         createTopic("logs", "");
         world.heartbeat(world.leader(), line, "reader", "readers", "audit", "*");
@@ -253,7 +253,7 @@ final class KeptTopicsTest {
     }
 
     @Test
-    void a_lost_index_does_not_forget_what_is_kept() {
+    void kept_messages_stay_readable_after_the_consume_queue_index_is_lost() {
         createTopic("audit", "+reserve.time=720");
         createTopic("logs", "");
         world.heartbeat(world.leader(), line, "reader", "readers", "audit", "*");

@@ -64,7 +64,7 @@ final class SizedTopicsTest {
     }
 
     @Test
-    void the_oldest_go_on_every_replica_whoever_leads() {
+    void a_size_limit_expires_the_oldest_messages_on_every_replica_across_a_failover() {
         world.createTopic("logs", QUEUES, "+reserve.size=1MiB");
         world.createTopic("plain", QUEUES);
         write("plain", 2);
@@ -84,7 +84,7 @@ final class SizedTopicsTest {
     }
 
     @Test
-    void a_topic_that_is_kept_longer_than_the_log_has_a_size_all_the_same() {
+    void a_size_limit_also_applies_to_a_topic_that_is_kept_longer_than_the_log() {
         world.createTopic("audit", QUEUES, "+reserve.time=720,+reserve.size=100MiB");
         for (int hour = 0; hour < 3; hour++) {
             write("audit", 16);
@@ -109,7 +109,7 @@ final class SizedTopicsTest {
     }
 
     @Test
-    void how_large_the_messages_of_a_topic_are_is_found_out_once_somebody_asks() {
+    void the_average_message_size_of_a_topic_is_measured_on_first_request() {
         world.createTopic("large", QUEUES);
         world.createTopic("mixed", 1);
         write("large", 3);

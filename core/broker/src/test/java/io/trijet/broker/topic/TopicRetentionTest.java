@@ -59,7 +59,7 @@ final class TopicRetentionTest {
     }
 
     @Test
-    void no_replica_serves_what_is_older_than_the_topic_allows_also_after_a_restart() {
+    void no_replica_serves_messages_beyond_the_topics_retention_also_after_a_restart() {
         assertThat(reserve("logs", "+reserve.time=1").code()).isZero();
         world.createTopic("plain", 1);
         for (var topic : new String[] {"logs", "plain"}) {
@@ -95,7 +95,7 @@ final class TopicRetentionTest {
     }
 
     @Test
-    void what_was_too_old_stays_hidden_when_the_retention_is_taken_back() {
+    void expired_messages_stay_hidden_when_the_topics_retention_is_removed() {
         assertThat(reserve("logs", "+reserve.time=1").code()).isZero();
         world.send("logs", 0, "old");
         pass(Duration.ofHours(1));
@@ -140,7 +140,7 @@ final class TopicRetentionTest {
     }
 
     @Test
-    void members_of_an_older_version_are_not_sent_what_they_do_not_know() {
+    void a_topic_retention_is_rejected_until_the_upgrade_is_finished() {
         var old = ConsumerWorld.ofOldVersion(ReplicationMode.SYNC, 2);
         var fields = Fields.builder()
                 .add("topic", "logs")

@@ -53,7 +53,7 @@ final class CheckRotationTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 7})
-    void every_producer_on_every_node_is_asked_about_every_transaction(int producerCount) {
+    void every_producer_on_every_node_gets_a_check_for_every_transaction(int producerCount) {
         var lines = IntStream.range(0, producerCount)
                 .mapToObj(i -> producer(i % 3, "p" + i))
                 .toList();
@@ -69,7 +69,7 @@ final class CheckRotationTest {
     }
 
     @Test
-    void the_next_leader_asks_those_that_had_no_turn() {
+    void the_next_leader_checks_with_the_producers_that_have_not_had_a_turn() {
         int follower = world.node(0).leads() ? 1 : 0;
         var lines =
                 IntStream.range(0, 8).mapToObj(i -> producer(follower, "p" + i)).toList();
@@ -86,7 +86,7 @@ final class CheckRotationTest {
 
     /// Until an upgrade is finished, the sender's node recognizes its turn by that number alone.
     @Test
-    void the_sender_keeps_the_odd_checks_through_a_leader_change() {
+    void the_sender_gets_every_other_check_also_after_a_leader_change() {
         world = worldOf(ReplicationMode.RAFT, 3, 6);
         int follower = world.node(0).leads() ? 1 : 0;
         var sender = producer(follower, "sender");

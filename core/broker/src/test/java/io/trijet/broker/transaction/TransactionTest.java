@@ -221,7 +221,7 @@ class TransactionTest {
     }
 
     @Test
-    void producers_are_asked_while_too_many_appends_are_unacknowledged() {
+    void transaction_checks_continue_at_the_limit_of_unacknowledged_appends() {
         var limits = BrokerLimits.defaults().with(Limit.MAX_UNACKNOWLEDGED_COUNT, 1);
         world = ConsumerWorld.of(ReplicationMode.RAFT, 3, _ -> limits);
         world.createTopic("orders", 1);
@@ -267,7 +267,7 @@ class TransactionTest {
     }
 
     @Test
-    void a_follower_hands_a_decision_over_to_the_leader() {
+    void a_follower_forwards_a_transaction_decision_to_the_leader() {
         world.createTopic("orders", 1);
         var sent = world.send("orders", 0, "order", half("k1"));
         var follower = follower();
@@ -284,7 +284,7 @@ class TransactionTest {
     }
 
     @Test
-    void a_producer_that_did_not_decide_is_asked() {
+    void the_producer_gets_a_check_for_an_undecided_transaction() {
         world.createTopic("orders", 1);
         var line = producer(world.leader());
         var sent = world.send("orders", 0, "order", half("k1"));
@@ -311,7 +311,7 @@ class TransactionTest {
     }
 
     @Test
-    void a_producer_of_another_node_is_asked_if_none_is_connected_to_the_leader() {
+    void a_producer_on_another_node_gets_the_check_if_none_is_connected_to_the_leader() {
         world.createTopic("orders", 1);
         var line = producer(follower());
         world.settle();
@@ -322,7 +322,7 @@ class TransactionTest {
 
     /// Clients of version 5 may use one connection, and register anew whenever their settings change.
     @Test
-    void a_producer_is_asked_though_another_one_of_its_address_has_left() {
+    void a_producer_gets_checks_although_another_connection_from_its_address_has_closed() {
         world.createTopic("orders", 1);
         var first = producer(follower());
         var second = world.connectFrom(first.remote());
@@ -351,7 +351,7 @@ class TransactionTest {
     }
 
     @Test
-    void what_nobody_decides_is_asked_fifteen_times_and_kept_where_operators_find_it() {
+    void an_undecided_transaction_is_checked_fifteen_times_and_then_moved_to_the_check_topic() {
         world.createTopic("orders", 1);
         var lines = List.of(world.connect(), world.connect(), world.connect());
         world.send("orders", 0, "order", half("k1"));

@@ -169,7 +169,7 @@ class ClusterFormingTest {
     }
 
     @Test
-    void a_replaced_disk_does_not_vote_whichever_it_is() {
+    void a_node_with_a_replaced_disk_does_not_vote() {
         formatted(3);
         machines.forEach(Machine::start);
         assertThat(comesTrue(() -> machines.stream().allMatch(Machine::votes))).isTrue();
@@ -194,7 +194,7 @@ class ClusterFormingTest {
     }
 
     @Test
-    void members_with_another_list_of_members_form_nothing() {
+    void nodes_with_different_member_lists_do_not_form_a_cluster() {
         formatted(3);
         var fewer = new ArrayList<>(machines.get(1).config.members()).subList(0, 2);
         var config = machines.get(1).config;
@@ -221,7 +221,7 @@ class ClusterFormingTest {
     /// cluster than that one, and no disk that came later.
     @ParameterizedTest
     @ValueSource(ints = {3, 5})
-    void no_disk_that_replaced_one_ever_votes_where_a_majority_may_have_promised_something(int count) {
+    void a_replaced_disk_never_votes_once_the_cluster_may_have_formed(int count) {
         int formed = 0;
         for (int seed = 0; seed < 300; seed++) {
             world = new World(seed);

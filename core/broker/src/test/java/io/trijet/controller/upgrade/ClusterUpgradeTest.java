@@ -71,7 +71,7 @@ class ClusterUpgradeTest {
     }
 
     @Test
-    void what_is_new_is_rejected_until_the_upgrade_of_all_nodes_is_finished() {
+    void new_features_are_rejected_until_the_upgrade_of_all_nodes_is_finished() {
         var world = ConsumerWorld.ofOldVersion(ReplicationMode.RAFT, 3);
         world.createTopic("T", 1);
         for (int number = 0; number < 3; number++) {
@@ -135,7 +135,7 @@ class ClusterUpgradeTest {
     }
 
     @Test
-    void a_node_of_the_old_version_gets_nothing_of_a_finished_cluster() {
+    void a_node_of_the_old_version_cannot_replicate_from_an_upgraded_cluster() {
         var world = ConsumerWorld.ofOldVersion(ReplicationMode.RAFT, 3);
         world.createTopic("T", 1);
         for (int number = 0; number < 2; number++) restart(world, number, false);
@@ -160,7 +160,7 @@ class ClusterUpgradeTest {
 
     /// As version 0.1.0 does it: a message that waited in the log would be forgotten if the cluster went back.
     @Test
-    void until_then_a_failed_message_comes_back_after_a_second() {
+    void before_the_upgrade_is_finished_a_failed_message_is_retried_after_a_second() {
         var world = ConsumerWorld.ofOldVersion(ReplicationMode.SINGLE, 1);
         world.createTopic("T", 1);
         var consumer = world.connect();

@@ -18,7 +18,7 @@ class NodeEventsTest {
     private final NodeEvents log = new NodeEvents(new VirtualClock(new World(1)), Tuning.STANDARD);
 
     @Test
-    void it_keeps_the_newest_events_and_the_beginning_of_each() {
+    void only_the_newest_events_are_kept_and_long_texts_are_truncated() {
         for (int i = 0; i <= NodeEvents.MAX_EVENTS.standard(); i++)
             log.add(NodeEvents.Kind.GROUP, "x".repeat(NodeEvents.MAX_CHARS + 1), "ann");
 
@@ -36,7 +36,7 @@ class NodeEventsTest {
     }
 
     @Test
-    void what_one_caller_repeats_at_once_is_one_event() {
+    void consecutive_identical_events_of_one_caller_are_merged() {
         for (var who : List.of("ann", "ann", "bob", "ann")) log.add(NodeEvents.Kind.GROUP, "redriven", who);
 
         assertThat(log.after(log.startedMillis(), 0))

@@ -40,7 +40,7 @@ final class NodeListTest {
     }
 
     @Test
-    void a_node_keeps_its_number_also_after_it_left_and_came_again() {
+    void a_node_that_leaves_and_is_added_again_round_trips_through_the_text_format() {
         var grown = grown();
         assertThat(grown.with(Role.VOTER)).containsExactly(N0, N1, N3);
         assertThat(grown.with(Role.LEARNER)).containsExactly(N2);
@@ -56,7 +56,7 @@ final class NodeListTest {
     }
 
     @Test
-    void racks_and_added_shards_are_read_as_they_were_written() {
+    void racks_and_added_shards_survive_encoding() {
         var list = grown().withRacks(Map.of(N0, "eu-1a", N3, "eu-1b"))
                 .withReplicationFactor(3, 3)
                 .withShard("broker-d")
@@ -73,12 +73,12 @@ final class NodeListTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "x", "1 voter", "1 voter,10.0.0.1:1,", "1 king,10.0.0.1:1,n0", "1 voter,nowhere,n0"})
-    void another_text_is_rejected(String text) {
+    void a_malformed_node_list_is_rejected(String text) {
         assertThatThrownBy(() -> NodeList.parse(text)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
-    void a_node_goes_by_the_newest_list_and_by_its_own_addresses_where_it_has_them() {
+    void a_node_uses_the_newest_list_and_prefers_its_configured_addresses() {
         var configured = Stream.of(N2, N0, N1)
                 .map(node -> new Member(node, new Address("moved", 1), new Address("moved", 9_876)))
                 .toList();

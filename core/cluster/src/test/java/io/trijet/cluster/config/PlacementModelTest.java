@@ -86,7 +86,7 @@ final class PlacementModelTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void copies_are_balanced_and_no_more_move_than_must(long seed) {
+    void replicas_are_balanced_with_the_fewest_moves(long seed) {
         var random = new Random(seed);
         for (int node = 0; node < NODES; node++) racks.add("");
         for (int step = 0; step < STEPS; step++) {
@@ -111,7 +111,7 @@ final class PlacementModelTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void copies_are_in_different_racks_as_far_as_there_are_any(long seed) {
+    void replicas_are_spread_over_as_many_racks_as_possible(long seed) {
         var random = new Random(seed);
         int count = 2 + random.nextInt(5);
         for (int node = 0; node < NODES; node++) racks.add("r" + random.nextInt(count));

@@ -34,7 +34,7 @@ final class PlacementTest {
     }
 
     @Test
-    void nodes_that_come_and_go_leave_each_shard_enough_copies_and_no_node_too_many() {
+    void placement_stays_complete_and_balanced_while_nodes_join_and_leave() {
         var random = new Random(1);
         for (int run = 0; run < 500; run++) {
             int shards = 1 + random.nextInt(9);
@@ -65,7 +65,7 @@ final class PlacementTest {
     }
 
     @Test
-    void a_new_node_takes_its_share_and_no_other_copy_moves() {
+    void a_new_node_takes_its_share_and_no_other_replica_moves() {
         var three = Placement.of(3, 6).fittedTo(MemberSet.ofBits(0b111), NOWHERE);
         var four = three.fittedTo(MemberSet.ofBits(0b1111), NOWHERE);
         assertThat(kept(four, 3)).isEqualTo(3);
@@ -82,7 +82,7 @@ final class PlacementTest {
     }
 
     @Test
-    void copies_are_in_as_many_racks_as_there_are_and_nothing_moves_by_itself() {
+    void replicas_are_spread_over_the_racks_and_refitting_moves_nothing() {
         var random = new Random(2);
         for (int run = 0; run < 300; run++) {
             var racks = new ArrayList<String>();
@@ -105,7 +105,7 @@ final class PlacementTest {
     }
 
     @Test
-    void the_first_shard_is_everywhere() {
+    void the_first_shard_has_a_replica_on_every_node() {
         var placement = Placement.of(3, 2).fittedTo(MemberSet.ofBits(0b11111), NOWHERE);
         for (int node = 0; node < 5; node++)
             assertThat(placement.hasReplica(0, node)).isTrue();
@@ -113,7 +113,7 @@ final class PlacementTest {
     }
 
     @Test
-    void it_is_read_as_it_was_written() {
+    void a_placement_survives_encoding() {
         var placement = Placement.of(3, 4).fittedTo(MemberSet.ofBits(0b11011), NOWHERE);
         assertThat(Placement.parse(placement.toString())).isEqualTo(placement);
         var high = Placement.of(3, 2).fittedTo(MemberSet.of(0, 64, 127), Collections.nCopies(128, ""));
@@ -121,7 +121,7 @@ final class PlacementTest {
     }
 
     @Test
-    void nine_nodes_vote_in_the_first_shard_and_of_ten_five_until_there_are_no_more() {
+    void the_first_shard_has_up_to_nine_voters_and_five_once_the_cluster_has_had_ten_nodes() {
         var nine = Placement.of(3, 4).fittedTo(MemberSet.ofBits(0x1ff), racks(""));
         assertThat(voters(nine, 0x1ff)).isEqualTo(0x1ff);
         var ten = nine.fittedTo(MemberSet.ofBits(0x3ff), racks(""));
@@ -170,7 +170,7 @@ final class PlacementTest {
     @ValueSource(
             strings = {"", "copies=", "copies=3", "copies=:1", "copies=3:", "copies=3:x", "copies=-1:7", "copies=3:0,-7"
             })
-    void another_text_is_rejected(String text) {
+    void a_malformed_placement_is_rejected(String text) {
         assertThatThrownBy(() -> Placement.parse(text)).isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -39,7 +39,7 @@ class LeaderShareTest {
         "1, 000,       -1",
         "5, 01114,      3"
     })
-    void the_last_shard_goes_that_others_are_preferred_to_lead(int nodes, String leaders, int goes) {
+    void an_overloaded_node_transfers_the_last_shard_that_has_another_preferred_leader(int nodes, String leaders, int goes) {
         var config = config(nodes, leaders.length());
         var leads = new ShardLeaders(0);
         for (int i = 0; i < leaders.length(); i++) {
@@ -55,7 +55,7 @@ class LeaderShareTest {
     }
 
     @Test
-    void a_node_keeps_all_that_it_is_preferred_to_lead_also_beyond_its_share() {
+    void a_node_keeps_its_preferred_shards_even_beyond_its_share() {
         var config = config(5, 15);
         var listed = config.members().stream().map(member -> "voter," + member.broker() + "," + member.node());
         var onTheFirstThree = "copies=3:0" + ",7".repeat(14);

@@ -104,7 +104,7 @@ final class PagedListTest {
     }
 
     @Test
-    void a_page_after_a_change_or_of_another_broker_name_is_of_a_new_list() {
+    void the_list_is_rebuilt_after_a_change_or_for_another_broker_name() {
         page("all", 0);
         state = with(state, 25, 40);
         assertThat(page("all", 10)).isEqualTo(new PagedList.Page<>(part(state, 10, 20), 40));
@@ -114,7 +114,7 @@ final class PagedListTest {
     }
 
     @Test
-    void whatever_is_asked_for_there_are_no_entries_beyond_the_last() {
+    void out_of_range_page_requests_are_clamped() {
         assertThat(page("all", 99).entries()).isEmpty();
         assertThat(page("all", -5).entries()).hasSize(10);
         assertThat(page("all", 3, OptionalInt.empty()).entries()).isEqualTo(part(state, 3, 25));

@@ -41,7 +41,7 @@ class PerBrokerTest {
     }
 
     @Test
-    void each_broker_name_gets_back_what_it_had() {
+    void per_broker_topic_configs_are_read_back_unchanged() {
         var each = Map.of(
                 "broker-a", WIDE, "broker-c", NARROW.withAttributes(new TreeMap<>(Map.of("message.type", "FIFO"))));
 
@@ -52,7 +52,7 @@ class PerBrokerTest {
     }
 
     @Test
-    void a_subscription_group_keeps_what_differs_as_well() {
+    void per_broker_group_configs_are_read_back_unchanged() {
         var stopped = GroupConfig.named("g")
                 .with(JsonObject.builder().put("consumeEnable", false).build());
         var each = new TreeMap<>(Map.of("broker-a", GroupConfig.named("g"), "broker-b", stopped));
@@ -66,7 +66,7 @@ class PerBrokerTest {
     }
 
     @Test
-    void nothing_is_left_of_a_difference_that_is_none_any_more() {
+    void identical_configs_on_all_brokers_are_stored_as_a_plain_config() {
         var same = new TreeMap<>(Map.of("broker-a", WIDE, "broker-b", WIDE, "broker-c", WIDE));
 
         assertThat(PerBroker.join(BROKERS, same)).hasValue(WIDE);
@@ -96,7 +96,7 @@ class PerBrokerTest {
                 "{\"broker-a\":{\"topicName\":\"U\"}}",
                 "{\"broker-a\":{\"perm\":[]}}"
             })
-    void an_attribute_that_is_written_otherwise_changes_nothing(String text) {
+    void a_malformed_per_broker_attribute_is_ignored(String text) {
         var foreign = WIDE.withAttributes(new TreeMap<>(Map.of(PerBroker.BROKERS, text)));
 
         var state = new BrokerState().after(new StateChange.TopicsPut(List.of(foreign)));
@@ -113,7 +113,7 @@ class PerBrokerTest {
     }
 
     @Test
-    void the_first_groups_offsets_end_with_its_topic_and_the_others_keep_theirs() {
+    void deleting_a_topic_on_the_first_shard_removes_its_offsets_there_and_keeps_it_elsewhere() {
         var before = withOffset(with(Map.of("broker-a", WIDE, "broker-b", NARROW, "broker-c", WIDE)));
 
         var after = after(before, deletionOn("broker-a", before));
@@ -126,7 +126,7 @@ class PerBrokerTest {
     /// Whichever of its three records is the last that came to the others: the topic is on the first broker name,
     /// with its offsets, or neither is; and never gone from the others.
     @Test
-    void a_deletion_whose_leader_dies_on_the_way_is_done_or_not_begun() {
+    void a_deletion_interrupted_by_a_leader_crash_is_all_or_nothing() {
         var before = withOffset(with(Map.of("broker-a", WIDE, "broker-b", WIDE, "broker-c", WIDE)));
         var changes = deletionOn("broker-a", before);
 
@@ -148,7 +148,7 @@ class PerBrokerTest {
 
     /// Older nodes go by the records alone: what the last one says must be all there is to know.
     @Test
-    void the_last_record_of_a_deletion_shows_older_nodes_what_is_left() {
+    void older_nodes_reach_the_same_topic_table_from_the_last_record_of_a_deletion() {
         var before = with(Map.of("broker-a", WIDE, "broker-b", NARROW));
         var changes = deletionOn("broker-a", before);
 

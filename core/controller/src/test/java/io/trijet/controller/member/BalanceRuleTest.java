@@ -62,7 +62,7 @@ final class BalanceRuleTest {
     }
 
     @Test
-    void large_copies_are_exchanged_for_small_ones_until_the_disks_are_even() {
+    void large_replicas_are_exchanged_for_small_ones_until_the_disks_are_balanced() {
         var list = nodes(6, 5);
         var sizes = largeAtTheFirstNode(list);
         assertThat(fullest(list, usage(list, 100, sizes))).isEqualTo(0.61);
@@ -93,7 +93,7 @@ final class BalanceRuleTest {
     }
 
     @Test
-    void full_nodes_hold_up_no_change_that_gives_them_nothing() {
+    void full_nodes_do_not_block_a_change_that_adds_no_replica_to_them() {
         var list = nodes(4, 5);
         var usage = usage(list, 100, List.of(5L, 30L, 30L, 30L, 30L));
         var voters = list.with(Role.VOTER);
@@ -104,7 +104,7 @@ final class BalanceRuleTest {
 
     @Test
     @Tag("long")
-    void steps_end_fill_no_disk_and_keep_copies_in_different_racks() {
+    void balancing_terminates_fills_no_disk_and_keeps_replicas_in_different_racks() {
         int moved = 0;
         for (long seed = 0; seed < 300; seed++) {
             var random = new Random(seed);

@@ -11,13 +11,13 @@ import org.junit.jupiter.api.Test;
 
 final class DiskReportTest {
     @Test
-    void a_report_is_read_as_it_was_written() {
+    void a_disk_report_survives_encoding() {
         var max = new DiskReport(1L << 44, 1L << 43, Collections.nCopies(NodeConfig.MAX_SHARDS, 1L << 38));
         assertThat(DiskReport.decode(max.encode())).contains(max);
     }
 
     @Test
-    void what_no_disk_can_be_is_no_report() {
+    void an_impossible_or_truncated_disk_report_is_rejected() {
         for (var wrong : List.of(
                 new DiskReport(0, 0, List.of()),
                 new DiskReport(5, 6, List.of()),

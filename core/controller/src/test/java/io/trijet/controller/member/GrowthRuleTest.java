@@ -21,7 +21,7 @@ final class GrowthRuleTest {
 
     @ParameterizedTest
     @CsvSource({"1, 0, 3, 0", "3, 0, 3, 0", "3, 0, 4, 3", "1, 0, 5, 3", "3, 5, 7, 5", "5, 0, 7, 0", "5, 3, 7, 3"})
-    void only_a_cluster_that_outgrows_three_nodes_chooses_three_copies(
+    void only_a_cluster_that_grows_beyond_three_nodes_gets_replication_factor_three(
             int before, int replicationFactor, int after, int then) {
         assertThat(GrowthRule.replicationFactor(list(before, replicationFactor), after))
                 .isEqualTo(then);
@@ -37,14 +37,14 @@ final class GrowthRuleTest {
         "5, 5, broker-a,                   ''",
         "5, 0, broker-a,                   ''",
     })
-    void there_is_a_name_for_each_node_besides_the_first(
+    void growth_adds_one_broker_name_for_each_node_besides_the_first_shard(
             int voters, int replicationFactor, String present, String added) {
         var names = GrowthRule.shards(list(voters, replicationFactor), List.of(present.split(" ", -1)), Set.of());
         assertThat(String.join(" ", names)).isEqualTo(added);
     }
 
     @Test
-    void names_of_another_clusters_brokers_are_passed_over() {
+    void names_of_foreign_brokers_are_skipped() {
         var taken = IntStream.range('b', 'z')
                 .mapToObj(letter -> "broker-" + (char) letter)
                 .collect(Collectors.toSet());
@@ -53,7 +53,7 @@ final class GrowthRuleTest {
     }
 
     @Test
-    void there_are_no_more_and_no_longer_ones_than_a_cluster_may_have() {
+    void generated_broker_names_stay_within_the_count_and_length_limits() {
         assertThat(GrowthRule.shards(list(40, 3), List.of("n".repeat(NodeConfig.MAX_SHARD_CHARS)), Set.of()))
                 .hasSize(NodeConfig.MAX_SHARDS - 1)
                 .doesNotHaveDuplicates()

@@ -30,7 +30,7 @@ final class JoinRuleTest {
 
     @ParameterizedTest
     @CsvSource({"1, 2, 3", "3, 1, 4", "3, 2, 5", "1, 8, 9", "3, 9, 12", "5, 6, 9"})
-    void as_many_vote_afterwards_as_a_cluster_may_have(int members, int asking, int voters) {
+    void joining_nodes_become_voters_up_to_the_cluster_limit(int members, int asking, int voters) {
         var decision = asked(
                 formed(members), IntStream.range(members, members + asking).toArray());
         assertThat(decision.next().orElseThrow().with(Role.VOTER)).hasSize(voters);
@@ -38,7 +38,7 @@ final class JoinRuleTest {
     }
 
     @Test
-    void one_that_would_make_two_voters_waits_for_another() {
+    void a_join_that_would_give_two_voters_waits_for_a_third_node() {
         var alone = asked(formed(1), 1);
         assertThat(alone.next()).isEmpty();
         assertThat(alone.rejections().get(new NodeId("n1"))).contains("two voters tolerate no failure");
@@ -46,7 +46,7 @@ final class JoinRuleTest {
     }
 
     @Test
-    void a_node_that_is_listed_changes_nothing() {
+    void a_join_by_a_listed_node_changes_nothing() {
         var list = asked(formed(3), 3).next().orElseThrow();
         var again = asked(list, 0, 3);
         assertThat(again.next()).isEmpty();
@@ -54,7 +54,7 @@ final class JoinRuleTest {
     }
 
     @Test
-    void a_node_that_was_removed_comes_back_only_if_an_operator_says_so() {
+    void a_removed_node_can_rejoin_only_if_an_operator_adds_it() {
         var n3 = new NodeId("n3");
         var joined = asked(formed(3), 3).next().orElseThrow();
         var removed = joined.with(n3, Role.LEARNER).with(n3, Role.LEFT);
@@ -73,7 +73,7 @@ final class JoinRuleTest {
     }
 
     @Test
-    void a_node_that_an_operator_takes_out_just_now_does_not_get_its_vote_back() {
+    void a_join_does_not_return_the_vote_to_a_node_that_is_being_removed() {
         var n3 = new NodeId("n3");
         var leaving = asked(formed(3), 3).next().orElseThrow().with(n3, Role.LEARNER);
         assertThat(asked(leaving, 3).next()).isEmpty();

@@ -48,7 +48,7 @@ final class NodeListRuleTest {
         "v0 v1 v2 x3, v0 v1 v2 x3 v3 v4",
         "v0 v1 v2, l0 l1 l2 v3",
     })
-    void these_may_follow(String before, String next) {
+    void valid_node_list_changes_are_accepted(String before, String next) {
         assertThat(objection(before, next)).isEmpty();
     }
 
@@ -63,18 +63,18 @@ final class NodeListRuleTest {
         "v0 v1 v2, l0 l1 l2, at least one node must vote",
         "'', v0 v1 v2 v3 v4 v5 v6 v7 v8 v9, first set the replication factor",
     })
-    void these_may_not(String before, String next, String why) {
+    void invalid_node_list_changes_are_rejected_with_the_reason(String before, String next, String why) {
         assertThat(objection(before, next)).contains(why);
     }
 
     @Test
-    void of_two_who_change_the_nodes_at_once_one_is_rejected() {
+    void a_concurrent_change_of_the_node_list_is_rejected() {
         assertThat(NodeListRule.objection(list(5, "v0 v1 v2"), CONFIGURED, list(5, "v0 v1 v2 v3")))
                 .hasValueSatisfying(why -> assertThat(why.message()).contains("changed concurrently"));
     }
 
     @Test
-    void a_cluster_has_so_many_nodes_in_its_life_only() {
+    void a_cluster_may_have_at_most_128_nodes_over_its_lifetime() {
         var gone = IntStream.range(3, 127).mapToObj(node -> " x" + node).collect(Collectors.joining());
         assertThat(objection("v0 v1 v2" + gone, "v0 v1 v2" + gone + " v127")).isEmpty();
         assertThat(objection("v0 v1 v2" + gone, "v0 v1 v2" + gone + " v127 v128"))

@@ -30,7 +30,7 @@ final class RepairRuleTest {
     }
 
     @Test
-    void one_node_that_stays_away_is_replaced_and_taken_back_when_it_returns() {
+    void a_long_absent_node_is_replaced_and_votes_again_when_it_returns() {
         var whole = nodes(5, 3);
         assertThat(next(whole, Map.of(node(1), AFTER - 1))).isEmpty();
         var repaired = next(whole, Map.of(node(1), AFTER)).orElseThrow();
@@ -42,7 +42,7 @@ final class RepairRuleTest {
     }
 
     @Test
-    void nothing_moves_while_two_are_away_or_where_every_node_has_all() {
+    void no_repair_starts_while_two_nodes_are_away_or_if_every_node_has_every_shard() {
         assertThat(next(nodes(5, 3), Map.of(node(1), AFTER, node(2), 1L))).isEmpty();
         assertThat(next(nodes(3, 3), Map.of(node(1), AFTER))).isEmpty();
         assertThat(next(nodes(5, 0), Map.of(node(1), AFTER))).isEmpty();

@@ -31,7 +31,7 @@ class OrderedQueuesTest {
         "broker-a:99999999999, false",
         "'', false"
     })
-    void queues_are_named_to_producers_while_each_can_be_written_to(String text, boolean fits) {
+    void an_ordered_queue_list_applies_only_while_all_of_its_queues_are_writable(String text, boolean fits) {
         assertThat(OrderedQueues.fits(text, QUEUES)).isEqualTo(fits);
     }
 

@@ -28,7 +28,7 @@ final class NodeConfigTest {
     }
 
     @Test
-    void the_queue_limit_goes_below_the_queues_of_new_topics_only_together_with_them() {
+    void the_queue_limit_cannot_be_set_below_the_default_queue_count_of_new_topics() {
         var limits = DEFAULTS.limits().with(Limit.MAX_QUEUES_PER_TOPIC, 2);
         var creation = new AutoCreation(true, true, 2);
         assertThatThrownBy(() -> DEFAULTS.with(limits)).hasMessageContaining("topic-queues must be 1 to 2");

@@ -21,7 +21,7 @@ class ForwardedMessageTest {
     }
 
     @Test
-    void what_is_written_is_read() {
+    void every_forwarding_message_survives_encoding() {
         var address = new Address("10.0.0.9", 4711);
         var request = new ForwardedMessage.Request(-5, 9, 2, 2500, address, MemorySegment.NULL);
         assertThat(ForwardedMessage.decode(whole(request))).hasValueSatisfying(read -> {
@@ -49,7 +49,7 @@ class ForwardedMessageTest {
     }
 
     @Test
-    void bytes_that_are_no_envelope_are_reported() {
+    void a_truncated_or_malformed_envelope_is_rejected() {
         var request = whole(new ForwardedMessage.Request(1, 2, 0, 10, new Address("h", 1), MemorySegment.NULL));
         for (int length = 0; length < ForwardedMessage.HEAD_BYTES + 12; length++)
             assertThat(ForwardedMessage.decode(request.asSlice(0, length)))

@@ -14,7 +14,7 @@ class SeenRequestsTest {
     private final SeenRequests seen = new SeenRequests();
 
     @Test
-    void each_request_is_new_once_in_any_order() {
+    void duplicates_are_detected_in_any_order() {
         assertThat(seen.isNew(7, 2)).isTrue();
         assertThat(seen.isNew(7, 0)).isTrue();
         assertThat(seen.isNew(7, 1)).isTrue();
@@ -23,7 +23,7 @@ class SeenRequestsTest {
     }
 
     @Test
-    void what_is_a_window_behind_counts_as_seen_and_slots_are_used_again() {
+    void a_request_older_than_the_window_counts_as_seen_and_slots_are_reused() {
         assertThat(seen.isNew(7, 5)).isTrue();
         assertThat(seen.isNew(7, SeenRequests.WINDOW + 5)).isTrue();
         assertThat(seen.isNew(7, 5)).isFalse();
@@ -34,7 +34,7 @@ class SeenRequestsTest {
     }
 
     @Test
-    void another_process_counts_anew() {
+    void request_ids_are_tracked_separately_for_each_process() {
         assertThat(seen.isNew(7, 0)).isTrue();
         assertThat(seen.isNew(8, 0)).isTrue();
         assertThat(seen.isNew(7, 0)).isFalse();
@@ -44,7 +44,7 @@ class SeenRequestsTest {
 
     /// Else every request that the living process forwards would be dropped for good.
     @Test
-    void late_requests_of_dead_processes_do_not_silence_the_living_one() {
+    void late_requests_of_dead_processes_do_not_evict_the_live_process() {
         for (int id = 0; id < 10; id++) {
             assertThat(seen.isNew(8, id)).isTrue();
             seen.isNew(100 + id, 0);

@@ -27,7 +27,7 @@ final class InFlightLimitTest {
     }
 
     @Test
-    void any_number_of_connections_exceed_the_limit_by_one_request_each() {
+    void each_connection_may_exceed_the_shared_limit_by_one_request() {
         var counts =
                 IntStream.range(0, 100).map(_ -> fill(limit.newWindow(), 1)).summaryStatistics();
 
@@ -37,7 +37,7 @@ final class InFlightLimitTest {
     }
 
     @Test
-    void a_later_connection_gets_an_equal_part() {
+    void a_later_connection_gets_an_equal_share_of_the_limit() {
         var first = limit.newWindow();
         var second = limit.newWindow();
         int ofFirst = fill(first, 1);
@@ -63,7 +63,7 @@ final class InFlightLimitTest {
     }
 
     @Test
-    void the_limit_follows_what_the_node_completes() {
+    void the_limit_adapts_to_the_rate_at_which_the_node_completes_requests() {
         assertThat(inFlightAfterRounds(InFlightLimit.PERIOD_NANOS / 10))
                 .isBetween(InFlightLimit.MAX_BYTES * 3 / 4, InFlightLimit.MAX_BYTES);
         assertThat(inFlightAfterRounds(InFlightLimit.PERIOD_NANOS * 2))

@@ -57,17 +57,17 @@ final class SendBacklogTest {
     }
 
     @Test
-    void a_constant_stamp_is_ignored() {
+    void a_constant_client_timestamp_is_ignored() {
         assertThat(lateAt(_ -> 0, false)).isEmpty();
     }
 
     @Test
-    void stamps_are_ignored_while_the_node_catches_up_now_and_then() {
+    void client_timestamps_are_ignored_while_the_node_regularly_catches_up() {
         assertThat(lateAt(millis -> millis / 10, true)).isEmpty();
     }
 
     @Test
-    void a_clock_that_is_set_back_costs_three_seconds_at_most() {
+    void a_client_clock_that_is_set_back_causes_at_most_three_seconds_of_shedding() {
         assertThat(lateAt(millis -> millis < 4_000 ? millis / 10 * 9 : millis - 3_000, false))
                 .startsWith(6_500L)
                 .endsWith(9_500L);
@@ -86,7 +86,7 @@ final class SendBacklogTest {
     }
 
     @Test
-    void shedding_ends_with_the_pauses() {
+    void shedding_ends_once_a_send_arrives_on_time() {
         lateAt(millis -> millis / 2, false);
 
         assertThat(backlog.isLate(CLIENT_MILLIS + 10_000, 12_000_000_000L, MAX_WAIT_NANOS, SendShedder.GRACE_NANOS))

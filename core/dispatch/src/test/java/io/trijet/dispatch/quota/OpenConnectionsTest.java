@@ -17,7 +17,7 @@ class OpenConnectionsTest {
     }
 
     @Test
-    void one_more_than_may_be_open_is_rejected_until_another_closes() {
+    void a_connection_above_the_limit_is_rejected_until_another_closes() {
         assertThat(open.touch(port(1), 2, 0)).isEqualTo(NEW);
         assertThat(open.touch(port(2), 2, 0)).isEqualTo(NEW);
         assertThat(open.touch(port(3), 2, 0)).isEqualTo(TOO_MANY);
@@ -27,7 +27,7 @@ class OpenConnectionsTest {
     }
 
     @Test
-    void who_was_silent_for_long_makes_room() {
+    void a_long_idle_connection_no_longer_counts_towards_the_limit() {
         long silent = OpenConnections.SILENCE_NANOS;
         open.touch(port(1), 2, 0);
         open.touch(port(2), 2, 1);
@@ -38,7 +38,7 @@ class OpenConnectionsTest {
     }
 
     @Test
-    void a_lower_limit_does_not_interrupt_who_is_connected() {
+    void lowering_the_limit_does_not_affect_open_connections() {
         open.touch(port(1), 2, 0);
         open.touch(port(2), 2, 0);
         assertThat(open.touch(port(2), 1, 0)).isEqualTo(KNOWN);

@@ -22,7 +22,7 @@ class QuotaViolationsTest {
     }
 
     @Test
-    void one_more_than_can_be_distinguished_has_to_wait_until_another_was_quiet_for_an_hour() {
+    void a_full_table_admits_a_new_entity_only_after_another_was_quiet_for_an_hour() {
         for (int i = 0; i < QuotaViolations.MAX; i++) violations.slowed(violation("c" + i), 0);
         violations.slowed(violation("new"), 0);
         assertThat(violations.all())

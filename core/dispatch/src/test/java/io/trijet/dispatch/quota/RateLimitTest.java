@@ -28,7 +28,7 @@ class RateLimitTest {
     }
 
     @Test
-    void a_seconds_amount_may_come_at_once_and_then_the_rate_is_kept() {
+    void one_seconds_allowance_may_burst_and_then_the_rate_is_enforced() {
         limit.take(1000, 1000, now);
         assertThat(limit.waitNanos(1000, now)).isZero();
         limit.take(1, 1000, now);
@@ -39,14 +39,14 @@ class RateLimitTest {
     }
 
     @Test
-    void a_long_pause_allows_no_more_than_a_short_one() {
+    void a_long_pause_does_not_increase_the_burst_allowance() {
         now += 3600 * SECOND;
         limit.take(1001, 1000, now);
         assertThat(limit.waitNanos(1000, now)).isEqualTo(MILLI);
     }
 
     @Test
-    void what_is_larger_than_the_rate_gets_through_and_is_paid_off() {
+    void an_oversized_request_passes_and_later_requests_wait_off_its_debt() {
         assertThat(limit.waitNanos(100, now)).isZero();
         limit.take(1000, 100, now);
         assertThat(limit.waitNanos(100, now)).isEqualTo(9 * SECOND);
@@ -56,7 +56,7 @@ class RateLimitTest {
     }
 
     @Test
-    void another_rate_counts_at_once_for_what_is_owed() {
+    void a_changed_rate_applies_to_the_existing_debt_at_once() {
         limit.take(1000, 100, now);
         assertThat(limit.waitNanos(1000, now)).isZero();
         limit.take(1000, 1000, now);
@@ -65,7 +65,7 @@ class RateLimitTest {
     }
 
     @Test
-    void a_thread_that_was_overtaken_does_not_credit_the_same_time_again() {
+    void an_out_of_order_timestamp_does_not_credit_the_same_time_twice() {
         limit.take(2000, 1000, now + 100 * MILLI);
         limit.take(1000, 1000, now);
 
@@ -73,7 +73,7 @@ class RateLimitTest {
     }
 
     @Test
-    void a_clock_that_goes_back_neither_forgives_nor_adds() {
+    void a_clock_that_goes_back_does_not_change_the_debt() {
         limit.take(3000, 1000, now);
         now -= 3600 * SECOND;
         assertThat(limit.waitNanos(1000, now)).isEqualTo(2 * SECOND);

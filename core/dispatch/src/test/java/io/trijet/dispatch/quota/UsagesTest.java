@@ -41,14 +41,14 @@ class UsagesTest {
     }
 
     @Test
-    void each_broker_name_counts_for_itself() {
+    void usage_is_tracked_separately_for_each_broker_name() {
         var usages = new Usages(10, MemoryBudget.standard(), 0, Tuning.STANDARD);
         assertThat(usages.of(client(1), 0, 0)).isNotSameAs(usages.of(client(1), 1, 0));
         assertThat(usages.of(client(1), 1, 0)).isSameAs(usages.of(client(1), 1, 0));
     }
 
     @Test
-    void above_the_limit_newcomers_share_one() {
+    void entities_above_the_limit_share_one_entry() {
         var usages = new Usages(3, MemoryBudget.standard(), 0, Tuning.STANDARD);
         for (int i = 0; i < 3; i++) use(usages.of(client(i), 0, 0), 0);
         var shared = usages.of(client(3), 0, 0);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 final class RequestRaceTest {
     @Test
-    void of_two_requests_that_do_not_fit_together_exactly_one_waits() {
+    void exactly_one_of_two_concurrent_requests_is_admitted_if_both_do_not_fit() {
         explore(() -> {
             var limit = shared(new PendingRequestLimit("parked", 10, 100));
             var admitted = new AtomicInteger();

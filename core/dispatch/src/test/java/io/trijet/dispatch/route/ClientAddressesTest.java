@@ -39,7 +39,7 @@ class ClientAddressesTest {
     /// A node may be started while another is down for days: what is asked of one broker name concerns that one
     /// then, too.
     @Test
-    void a_member_that_is_away_shares_no_address() {
+    void an_address_identifies_its_shard_while_a_member_with_a_shared_address_is_disconnected() {
         var addresses = addresses(OWN);
         assertThat(addresses.addressIdentifiesShard()).isTrue();
 
@@ -50,7 +50,7 @@ class ClientAddressesTest {
     }
 
     @Test
-    void a_member_has_the_addresses_that_it_reported_or_one_for_all() {
+    void a_member_uses_its_reported_shard_addresses_or_else_one_address_for_all() {
         var addresses = addresses(OWN);
         addresses.connected(OTHER);
         assertThat(addresses.of(OTHER, 1)).isEqualTo(OF_OTHER.getFirst());
@@ -65,7 +65,7 @@ class ClientAddressesTest {
     }
 
     @Test
-    void a_node_without_further_addresses_shares_its_own() {
+    void the_only_address_of_a_node_does_not_identify_a_shard() {
         assertThat(addresses(List.of()).addressIdentifiesShard()).isFalse();
     }
 }

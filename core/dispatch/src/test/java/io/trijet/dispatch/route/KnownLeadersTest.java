@@ -33,19 +33,19 @@ class KnownLeadersTest {
     }
 
     @Test
-    void the_highest_term_counts() {
+    void the_leader_claim_with_the_highest_term_wins() {
         assertThat(reported(3, claim(5, "n2"), claim(4, "n1"))).isEqualTo("n2");
         assertThat(reported(3, claim(4, "n1"), claim(5, "n2"))).isEqualTo("n2");
     }
 
     @Test
-    void a_leader_of_this_nodes_own_term_counts_and_of_an_older_one_does_not() {
+    void a_claim_from_a_term_older_than_this_nodes_is_ignored() {
         assertThat(reported(4, claim(4, "n1"))).isEqualTo("n1");
         assertThat(reported(5, claim(4, "n1"))).isEqualTo("nobody");
     }
 
     @Test
-    void who_receives_from_no_leader_says_nothing() {
+    void a_claim_without_a_leader_is_ignored() {
         assertThat(reported(3, claim(5, ""), claim(4, "n1"))).isEqualTo("n1");
         assertThat(reported(3)).isEqualTo("nobody");
     }

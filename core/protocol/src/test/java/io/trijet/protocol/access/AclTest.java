@@ -43,13 +43,13 @@ final class AclTest {
         "Group:cg,       %RETRY%cg, true",
         "Topic:*,        %RETRY%cg, false"
     })
-    void a_resource_is_named_in_full_by_its_beginning_or_all_at_once(String resource, String topic, boolean allowed) {
+    void a_resource_pattern_is_a_literal_name_a_prefix_or_a_wildcard(String resource, String topic, boolean allowed) {
         assertThat(allows(acl(entry(resource, "Pub", "Allow")), topic, Action.PUB))
                 .isEqualTo(allowed);
     }
 
     @Test
-    void what_no_policy_matches_is_denied() {
+    void an_action_that_no_policy_matches_is_denied() {
         assertThat(allows(Acl.none("team-a"), "orders", Action.PUB)).isFalse();
         assertThat(allows(acl(entry("Topic:orders", "Sub", "Allow")), "orders", Action.PUB))
                 .isFalse();
@@ -76,7 +76,7 @@ final class AclTest {
     }
 
     @Test
-    void default_policies_decide_only_what_the_others_leave_open() {
+    void default_policies_apply_only_if_no_custom_policy_matches() {
         var acl = new Acl(
                 "team-a", List.of(entry("Topic:*", "Pub", "Deny")), List.of(entry("Topic:orders", "Pub,Sub", "Allow")));
         assertThat(allows(acl, "orders", Action.PUB)).isFalse();

@@ -84,7 +84,7 @@ final class BodiesTest {
     }
 
     @Test
-    void routes_go_both_ways() {
+    void routes_round_trip_through_rocketmqs_classes() {
         var route = new TopicRoute(
                 List.of(broker()), List.of(new QueueCounts("broker-a", 4, 5, 6, 0)), Optional.of("broker-a:4"));
         var official = official(route, TopicRouteData.class);
@@ -108,7 +108,7 @@ final class BodiesTest {
     }
 
     @Test
-    void cluster_info_goes_both_ways() {
+    void cluster_info_round_trips_through_rocketmqs_classes() {
         var info = new ClusterInfo(List.of(broker()));
         var official = official(info, org.apache.rocketmq.remoting.protocol.body.ClusterInfo.class);
         assertThat(official.getClusterAddrTable()).isEqualTo(Map.of("C", Set.of("broker-a")));
@@ -118,7 +118,7 @@ final class BodiesTest {
     }
 
     @Test
-    void official_heartbeats_are_read() {
+    void heartbeats_encoded_by_rocketmq_are_decoded() {
         var official = new HeartbeatData();
         official.setClientID("c@1");
         var producer = new ProducerData();
@@ -158,7 +158,7 @@ final class BodiesTest {
 
     @ParameterizedTest
     @CsvSource({"*", "a", "a || b", "a||b||", "' a '"})
-    void tag_expressions_mean_what_they_mean_officially(String expression) {
+    void tag_expressions_are_parsed_as_in_rocketmq(String expression) {
         var ours = Subscription.ofTags("T", expression, 5);
         var official = officialSubscription(expression);
         assertThat(ours.tagHashes()).isEqualTo(official.getCodeSet());
@@ -181,7 +181,7 @@ final class BodiesTest {
     }
 
     @Test
-    void locks_go_both_ways() {
+    void lock_requests_and_responses_are_compatible_with_rocketmqs_classes() {
         var official = new LockBatchRequestBody();
         official.setClientId("c");
         official.setConsumerGroup("g");
@@ -193,7 +193,7 @@ final class BodiesTest {
     }
 
     @Test
-    void lists_of_names_are_read_officially() {
+    void rocketmq_decodes_our_name_lists() {
         assertThat(official(NameList.consumerIds(List.of("a", "b")), GetConsumerListByGroupResponseBody.class)
                         .getConsumerIdList())
                 .containsExactly("a", "b");
@@ -206,7 +206,7 @@ final class BodiesTest {
     }
 
     @Test
-    void topic_settings_go_both_ways() {
+    void topic_configs_round_trip_through_rocketmqs_classes() {
         var topic = new TopicConfig("T", 4, 5, 6, 1, true, new TreeMap<>(Map.of("message.type", "FIFO")));
         var single = official(topic, org.apache.rocketmq.common.TopicConfig.class);
         assertThat(single.getTopicName()).isEqualTo("T");
@@ -223,7 +223,7 @@ final class BodiesTest {
     }
 
     @Test
-    void group_settings_go_both_ways() {
+    void group_configs_round_trip_through_rocketmqs_classes() {
         var official = new SubscriptionGroupConfig();
         official.setGroupName("cg");
         assertThat(GroupConfig.fromJson(Json.read(MemorySegment.ofArray(RemotingSerializable.encode(official)))))
@@ -270,7 +270,7 @@ final class BodiesTest {
     }
 
     @Test
-    void statistics_with_queues_as_keys_go_both_ways() {
+    void statistics_keyed_by_queue_round_trip_through_rocketmqs_classes() {
         var stats = new TopicStats(new TreeMap<>(Map.of(QUEUE, new TopicStats.QueueRange(1, 5, 7))), 2.5);
         var official = official(stats, TopicStatsTable.class);
         assertThat(official.getOffsetTable().get(OFFICIAL_QUEUE))
@@ -295,7 +295,7 @@ final class BodiesTest {
 
     @Test
     @SuppressWarnings("deprecation") // The official class is; the request is not.
-    void a_consumers_status_goes_both_ways() {
+    void consumer_status_bodies_are_compatible_with_rocketmqs_classes() {
         var status = new ConsumerStatus(new TreeMap<>(Map.of("c", new TreeMap<>(Map.of(QUEUE, 5L)))));
         assertThat(official(status, org.apache.rocketmq.remoting.protocol.body.GetConsumerStatusBody.class)
                         .getConsumerTable())
@@ -306,7 +306,7 @@ final class BodiesTest {
     }
 
     @Test
-    void connections_are_read_officially() {
+    void rocketmq_decodes_our_connection_lists() {
         var connection = new ClientConnection("x", "1.1.1.1:5", Language.GO, 513);
         var consumers = new ConsumerConnections(
                 List.of(connection),
@@ -331,7 +331,7 @@ final class BodiesTest {
     }
 
     @Test
-    void tables_stats_and_assignments_are_read_officially() {
+    void tables_stats_and_assignments_are_compatible_with_rocketmqs_classes() {
         var table = new KvTable(Map.of("putTps", "1 2 3"));
         assertThat(official(table, KVTable.class).getTable()).containsEntry("putTps", "1 2 3");
         assertThat(KvTable.fromJson(table.toJson())).isEqualTo(table);
@@ -366,7 +366,7 @@ final class BodiesTest {
     }
 
     @Test
-    void ha_status_is_read_officially() {
+    void rocketmq_decodes_our_ha_status() {
         var status = new HaStatus(
                 true,
                 new HaStatus.Self(100, 7, 8),
@@ -386,7 +386,7 @@ final class BodiesTest {
     }
 
     @Test
-    void what_tools_ask_of_groups_and_queues_is_read_officially() {
+    void rocketmq_decodes_our_responses_to_group_and_queue_queries() {
         var progress = new ConsumeStats(new TreeMap<>(Map.of(QUEUE, new ConsumeStats.Progress(9, 3, 4, 5))), 1.5);
         var all = official(
                 new AllConsumeStats("h:1", new TreeMap<>(Map.of("g", List.of(progress)))), ConsumeStatsList.class);
@@ -427,7 +427,7 @@ final class BodiesTest {
     }
 
     @Test
-    void a_constant_that_there_is_not_by_name_is_the_default_and_by_place_is_rejected() {
+    void an_unknown_enum_name_gives_the_default_and_an_unknown_ordinal_is_rejected() {
         assertThat(ConsumerRegistration.fromJson(Json.read("{\"groupName\":\"g\",\"messageModel\":\"UNKNOWN\"}"))
                         .model())
                 .isEqualTo(MessageModel.CLUSTERING);
@@ -438,7 +438,7 @@ final class BodiesTest {
     }
 
     @Test
-    void an_exponential_retry_policy_is_read_officially() {
+    void rocketmq_decodes_our_exponential_retry_policy() {
         var read = official(
                         new io.trijet.protocol.body.GroupRetryPolicy.Exponential(100, 9_000, 3), GroupRetryPolicy.class)
                 .getRetryPolicy();
@@ -447,7 +447,7 @@ final class BodiesTest {
     }
 
     @Test
-    void the_version_of_a_version_5_consumer_is_read_officially() {
+    void rocketmq_decodes_the_client_version_of_a_version_5_consumer() {
         var consumer = new ConsumerRegistration(
                 "g",
                 ConsumeType.CONSUME_PASSIVELY,

@@ -178,7 +178,7 @@ final class OfficialReaderTest {
 
     /// Numbers in bodies are places.
     @Test
-    void constants_have_the_places_of_rocketmqs() {
+    void enum_constants_have_the_same_ordinals_as_in_rocketmq() {
         assertSameNames(ConsumeType.values(), org.apache.rocketmq.remoting.protocol.heartbeat.ConsumeType.values());
         assertSameNames(MessageModel.values(), org.apache.rocketmq.remoting.protocol.heartbeat.MessageModel.values());
         assertSameNames(ConsumeFrom.values(), org.apache.rocketmq.common.consumer.ConsumeFromWhere.values());

@@ -64,7 +64,7 @@ class ClusterAddressesTest {
     }
 
     @Test
-    void clients_addresses_win_over_those_of_members() {
+    void client_addresses_take_precedence_over_member_addresses() {
         assertThat(nameServers("""
             members = a@10.0.0.1:10912, b@10.0.0.2:10912
             brokers = b@192.168.0.2:10911

@@ -26,7 +26,7 @@ final class JsonTest {
                 "{{\"brokerName\":\"b\",\"queueId\":0,\"topic\":\"T\"}:{\"maxOffset\":5}}",
                 "\"\\\"\\\\\\n\\t\\r\\u0001\u00e9\u4e2d\ud83d\ude00\""
             })
-    void what_is_read_is_written_the_same(String text) {
+    void parsed_json_is_written_back_unchanged(String text) {
         assertThat(Json.write(Json.read(text))).isEqualTo(text);
     }
 
@@ -62,7 +62,7 @@ final class JsonTest {
     }
 
     @Test
-    void blanks_bare_keys_and_escapes_are_understood() {
+    void whitespace_unquoted_keys_and_escapes_are_parsed() {
         assertThat(Json.write(Json.read(" { 0 : \"h:p\" , \"x\\u0041\\/\" : [ ] , -1 : 2 } ")))
                 .isEqualTo("{\"0\":\"h:p\",\"xA/\":[],\"-1\":2}");
         assertThat(Json.write(Json.read("{'a\"':['\\'\\v\\0',],}\n\0"))).isEqualTo("{\"a\\\"\":[\"'\\u000b\\u0000\"]}");
@@ -119,7 +119,7 @@ final class JsonTest {
     }
 
     @Test
-    void members_are_looked_up_by_type_and_the_last_of_a_name_counts() {
+    void object_members_are_converted_by_type_and_the_last_duplicate_wins() {
         var object = JsonObject.asObject(
                 "x", Json.read("{\"n\":1,\"n\":\"2\",\"b\":\"true\",\"t\":5,\"z\":null,\"l\":[\"a\",1]}"));
         assertThat(object.number("n", 0)).isEqualTo(2);
@@ -138,7 +138,7 @@ final class JsonTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void whatever_the_bytes_reading_ends_in_a_value_or_a_sentence(long seed) {
+    void mutated_json_parses_to_a_value_or_fails_with_an_error_message(long seed) {
         var random = new Random(seed);
         var sample = "{{\"a\":1}:[1,\"x\\u00e9\",{\"b\":null}],\"c\":true,5:-1.5}".getBytes(UTF_8);
         for (int i = 0; i < 30_000; i++) {

@@ -33,7 +33,7 @@ final class BatchBodyTest {
     }
 
     @Test
-    void official_classes_split_ours() throws Exception {
+    void rocketmq_decodes_our_batches() throws Exception {
         var parts = BatchBody.split(MemorySegment.ofArray(official()), 10);
         var messages = MessageDecoder.decodeMessages(
                 ByteBuffer.wrap(BatchBody.encode(parts).toArray(ValueLayout.JAVA_BYTE)));
@@ -43,7 +43,7 @@ final class BatchBodyTest {
     }
 
     @Test
-    void too_many_messages_and_none_are_rejected() {
+    void an_empty_or_oversized_batch_is_rejected() {
         assertThatThrownBy(() -> BatchBody.split(MemorySegment.ofArray(official()), 1))
                 .isInstanceOf(MalformedMessageException.class)
                 .hasMessageContaining("more than 1");
@@ -51,7 +51,7 @@ final class BatchBodyTest {
     }
 
     @Test
-    void damaged_batches_end_in_parts_or_a_sentence() {
+    void a_damaged_batch_is_split_or_fails_with_the_byte_position() {
         var random = new Random(3);
         for (int i = 0; i < 20_000; i++) {
             var bytes = official();

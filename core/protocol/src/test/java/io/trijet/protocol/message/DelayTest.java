@@ -16,12 +16,12 @@ final class DelayTest {
 
     @ParameterizedTest
     @CsvSource({"TIMER_DELAY_SEC, 2, 3000", "TIMER_DELAY_MS, 2, 1002", "TIMER_DELIVER_MS, 1001, 1001"})
-    void a_time_is_reported_in_three_ways(String name, String value, long due) {
+    void each_of_the_three_timer_properties_sets_the_delivery_time(String name, String value, long due) {
         assertThat(of(Map.of(name, value))).isEqualTo(new Delay.Until(due));
     }
 
     @Test
-    void a_level_counts_before_a_time_and_a_delay_before_a_date() {
+    void a_delay_level_overrides_timers_and_a_relative_delay_overrides_a_timestamp() {
         var all = Map.of("DELAY", "3", "TIMER_DELAY_SEC", "2", "TIMER_DELAY_MS", "5", "TIMER_DELIVER_MS", "9999");
         assertThat(of(all)).isEqualTo(new Delay.Level(3));
         assertThat(MessageProperties.of(all).edit().remove("DELAY").build())
@@ -31,7 +31,7 @@ final class DelayTest {
     }
 
     @Test
-    void what_is_past_or_not_asked_for_is_delivered_at_once() {
+    void a_message_with_no_delay_or_a_past_delivery_time_is_not_delayed() {
         assertThat(of(Map.of("KEYS", "k"))).isEqualTo(Delay.NONE);
         for (var name : new String[] {"DELAY", "TIMER_DELAY_SEC", "TIMER_DELAY_MS", "TIMER_DELIVER_MS"})
             for (var value : new String[] {"0", "-1"})
@@ -41,7 +41,7 @@ final class DelayTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"DELAY", "TIMER_DELAY_SEC", "TIMER_DELAY_MS", "TIMER_DELIVER_MS"})
-    void what_is_no_number_or_too_large_is_illegal(String name) {
+    void a_delay_that_is_not_a_number_or_overflows_is_illegal(String name) {
         assertThat(of(Map.of(name, "soon"))).isInstanceOf(Delay.Illegal.class);
         assertThat(of(Map.of(name, "99999999999999999999"))).isInstanceOf(Delay.Illegal.class);
         assertThat(of(Map.of("TIMER_DELAY_SEC", Long.toString(Long.MAX_VALUE)))).isInstanceOf(Delay.Illegal.class);

@@ -66,7 +66,7 @@ final class MessageCodecTest {
     }
 
     @Test
-    void official_classes_read_what_we_write() {
+    void rocketmq_decodes_our_messages() {
         var random = new Random(11);
         var ipv6 = WireHost.of(new Address("[fe80::1234:5]", 9));
         for (int i = 0; i < 300; i++) {
@@ -115,7 +115,7 @@ final class MessageCodecTest {
     }
 
     @Test
-    void what_official_classes_write_is_read() throws Exception {
+    void messages_encoded_by_rocketmq_are_decoded() throws Exception {
         var official = new MessageExt();
         official.setTopic("T");
         official.setBody("hello".getBytes(UTF_8));
@@ -164,7 +164,7 @@ final class MessageCodecTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
-    void damaged_bytes_end_in_a_message_or_a_sentence(long seed) {
+    void a_damaged_message_is_decoded_or_fails_with_the_byte_position(long seed) {
         var random = new Random(seed);
         for (int i = 0; i < 20_000; i++) {
             var bytes = HexFormat.of().parseHex(GOLDEN);
@@ -181,7 +181,7 @@ final class MessageCodecTest {
     }
 
     @Test
-    void ids_are_written_and_read_as_officially() throws Exception {
+    void message_ids_are_encoded_and_parsed_as_in_rocketmq() throws Exception {
         var id = MessageId.encode(STORE, 4096);
         assertThat(id).isEqualTo(MessageDecoder.createMessageId(new InetSocketAddress("10.0.0.1", 10911), 4096));
         var official = MessageDecoder.decodeMessageId(id);

@@ -26,7 +26,7 @@ final class MessageCursorTest {
     }
 
     @Test
-    void it_reads_what_the_codec_decodes() {
+    void the_cursor_reads_the_same_fields_as_the_codec() {
         var bytes = messagesOfEachLayout();
         var cursor = new MessageCursor();
         cursor.begin(bytes, 0, bytes.byteSize());

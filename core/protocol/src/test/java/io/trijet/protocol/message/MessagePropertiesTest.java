@@ -160,7 +160,7 @@ final class MessagePropertiesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {7, 8})
-    void any_bytes_are_properties_of_some_kind(long seed) {
+    void arbitrary_bytes_parse_to_the_same_properties_as_in_rocketmq(long seed) {
         var random = new Random(seed);
         for (int i = 0; i < 5_000; i++) {
             var bytes = new byte[random.nextInt(30)];

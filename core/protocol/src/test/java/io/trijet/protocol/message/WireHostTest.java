@@ -55,7 +55,7 @@ final class WireHostTest {
     }
 
     @Test
-    void unique_ids_look_like_a_clients() {
+    void unique_ids_have_the_format_of_rocketmq_client_ids() {
         var ids = new UniqueIds(WireHost.of(new Address("10.0.0.9", 1)), new Random(1));
         var seen = new HashSet<String>();
         var now = Instant.now();

@@ -30,7 +30,7 @@ class QuotaKindTest {
 
     @ParameterizedTest
     @EnumSource
-    void what_is_written_can_be_read(QuotaKind kind) {
+    void a_formatted_quota_parses_to_the_same_value(QuotaKind kind) {
         for (long value : new long[] {1, 1000, 123_456, 1 << 20, QuotaKind.UNLIMITED})
             assertThat(kind.parse(kind.text(value))).isEqualTo(value);
         assertThat(QuotaKind.ofKey(kind.key())).hasValue(kind);
@@ -38,7 +38,7 @@ class QuotaKindTest {
 
     @ParameterizedTest
     @CsvSource({"0", "-1", "1.5", "10/m", "10MB", "''", "many", "1000000000001", "9999999999999999"})
-    void other_rates_of_messages_are_rejected_with_what_is_expected(String text) {
+    void a_malformed_message_rate_is_rejected_with_an_example(String text) {
         assertThatThrownBy(() -> MESSAGES_IN.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("'" + text + "'")
@@ -53,7 +53,7 @@ class QuotaKindTest {
 
     @ParameterizedTest
     @CsvSource({"50/s", "50KB"})
-    void connections_are_a_plain_number(String text) {
+    void a_connection_quota_is_a_plain_number(String text) {
         assertThat(CONNECTIONS.parse("50")).isEqualTo(50);
         assertThatThrownBy(() -> CONNECTIONS.parse(text)).hasMessageContaining("such as 50");
     }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 final class ByteSearchTest {
     @Test
-    void it_finds_what_a_plain_loop_finds() {
+    void the_byte_search_matches_a_plain_loop() {
         var random = new Random(1);
         for (int round = 0; round < 20_000; round++) {
             var bytes = new byte[1 + random.nextInt(60)];

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 final class PlainLineTest {
     @Test
-    void what_could_end_the_line_or_move_the_cursor_is_shown_by_its_code() {
+    void control_and_bidi_characters_are_escaped() {
         assertThat(PlainLine.of("a\nb\u001b[2J\u0085\u009b\u2029\u202e\u2066\u200f"))
                 .isEqualTo("a\\u000ab\\u001b[2J\\u0085\\u009b\\u2029\\u202e\\u2066\\u200f");
         assertThat(PlainLine.of(Character.toString(0xe0001))).isEqualTo("\\udb40\\udc01");
@@ -20,7 +20,7 @@ final class PlainLineTest {
     }
 
     @Test
-    void several_lines_keep_their_ends_and_nothing_else() {
+    void multiline_text_keeps_its_newlines_and_escapes_other_control_characters() {
         assertThat(PlainLine.linesOf("a\n\tb\r\n")).isEqualTo("a\n\\u0009b\\u000d\n");
     }
 }

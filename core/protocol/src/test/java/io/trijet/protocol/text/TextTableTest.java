@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 final class TextTableTest {
     @Test
-    void columns_are_as_wide_as_their_content_and_numbers_stand_right() {
+    void columns_fit_their_content_and_numbers_are_right_aligned() {
         var table = new TextTable("NODE", "END", "NOTE").row("n0", 7, "").row("node-1", 12345, "far ahead");
         assertThat(table).hasToString("""
                         NODE      END  NOTE
@@ -19,7 +19,7 @@ final class TextTableTest {
     }
 
     @Test
-    void an_empty_table_says_so() {
+    void an_empty_table_prints_none() {
         assertThat(new TextTable("A")).hasToString("(none)\n");
         assertThat(new TextTable("A").isEmpty()).isTrue();
     }
@@ -30,7 +30,7 @@ final class TextTableTest {
     }
 
     @Test
-    void what_clients_call_themselves_stays_in_its_cell() {
+    void control_characters_in_a_cell_are_escaped() {
         var table = new TextTable("CLIENT", "N")
                 .row("a\nb\u001b[31m\u009b\u2028\u202e", 7)
                 .row("\ud83d\ude00 \u00fc", 8);
@@ -40,7 +40,7 @@ final class TextTableTest {
     }
 
     @Test
-    void a_long_cell_moves_its_own_row_only() {
+    void a_long_cell_widens_only_its_own_row() {
         var lines = new TextTable("NAME", "N")
                 .row("x".repeat(200), 1)
                 .row("y", 2)
@@ -53,7 +53,7 @@ final class TextTableTest {
     /// Not within a day, were each cell compared with all others.
     @Test
     @Tag("long")
-    void a_table_of_a_million_rows_can_be_had() {
+    void a_table_of_a_million_rows_can_be_rendered() {
         var table = new TextTable("TOPIC", "QUEUES");
         for (int i = 0; i < 1_000_000; i++) table.row("topic-" + i, i);
         assertThat(table.toString()).endsWith("topic-999999  999999\n");

@@ -37,13 +37,13 @@ final class ClockRuleTest {
     }
 
     @Test
-    void the_last_member_is_no_majority_while_those_that_left_are_still_connected() {
+    void departed_members_that_are_still_connected_count_towards_the_clock_majority() {
         assertThat(agreed(RIGHT - DAY, 1, RIGHT, RIGHT)).hasValue(RIGHT);
         assertThat(agreed(RIGHT - DAY, 1, RIGHT)).isEmpty();
     }
 
     @Test
-    void a_majority_agrees_whatever_the_rest_says() {
+    void a_majority_of_clocks_decides_the_time_despite_outliers() {
         assertThat(agreed(RIGHT, 3, RIGHT + 400)).hasValue(RIGHT);
         assertThat(agreed(RIGHT, 3, RIGHT + 400, RIGHT + DAY)).hasValue(RIGHT);
         assertThat(agreed(RIGHT + DAY, 3, RIGHT, RIGHT + 400)).hasValue(RIGHT + 400);
@@ -64,7 +64,7 @@ final class ClockRuleTest {
     }
 
     @Test
-    void the_members_time_is_used_at_once_and_kept_when_they_are_gone() {
+    void the_agreed_time_is_adopted_at_once_and_kept_without_the_other_members() {
         long wrong = RIGHT + 100 * DAY;
         choice = Choice.of(wrong, wrong, 0);
         choice = ClockRule.next(choice, new Seen(wrong, OptionalLong.of(RIGHT), false, false, LONG_AGO, nanos));
@@ -78,7 +78,7 @@ final class ClockRuleTest {
 
     /// One that nobody knows better is believed when it is no longer behind what is stored.
     @Test
-    void the_members_time_goes_on_when_a_clock_that_was_behind_is_set_ahead() {
+    void the_agreed_time_is_kept_when_a_slow_local_clock_jumps_ahead() {
         long behind = LONG_AGO - DAY;
         choice = Choice.of(RIGHT, behind, 0);
         choice = ClockRule.next(choice, new Seen(RIGHT + DAY, OptionalLong.empty(), true, false, LONG_AGO, nanos));
@@ -94,7 +94,7 @@ final class ClockRuleTest {
     }
 
     @Test
-    void alone_a_jump_is_believed_once_the_clock_has_stayed_there() {
+    void a_lone_node_accepts_a_clock_jump_once_the_clock_has_been_stable_for_ten_minutes() {
         for (long jump : List.of(DAY, -DAY)) {
             choice = Choice.of(RIGHT, RIGHT, nanos);
             assertThat(alone(RIGHT + jump)).isEqualTo(RIGHT);
@@ -109,7 +109,7 @@ final class ClockRuleTest {
     }
 
     @Test
-    void alone_a_clock_behind_what_is_stored_is_not_used_until_it_is_put_right() {
+    void a_lone_node_ignores_a_clock_behind_its_stored_time_until_it_is_corrected() {
         long certain = RIGHT - DAY;
         long stored = RIGHT - 1_000;
         long behind = certain - ClockRule.BEHIND_MILLIS - 1;
@@ -122,7 +122,7 @@ final class ClockRuleTest {
     }
 
     @Test
-    void alone_no_jump_goes_behind_what_is_stored() {
+    void a_lone_node_never_follows_a_clock_jump_to_before_its_stored_time() {
         alone(RIGHT - DAY, RIGHT);
         pass(Duration.ofMinutes(11));
         assertThat(alone(RIGHT - DAY, RIGHT)).isEqualTo(RIGHT);

@@ -50,7 +50,7 @@ final class NodeClockTest {
     }
 
     @Test
-    void a_clock_that_stands_apart_is_not_used_until_it_is_put_right() {
+    void a_clock_that_differs_from_the_majority_is_not_used_until_it_is_corrected() {
         var wrong = machine();
         wrong.clock().setWall(100 * DAY_MILLIS);
         var clock = start(wrong, 3);
@@ -74,7 +74,7 @@ final class NodeClockTest {
     }
 
     @Test
-    void a_node_that_begins_with_a_wrong_clock_takes_the_time_of_one_that_knows_it() {
+    void a_node_that_starts_with_a_wrong_clock_adopts_the_agreed_time_from_a_peer() {
         var wrong = machine();
         wrong.clock().setWall(DAY_MILLIS);
         var gone = machine();
@@ -92,7 +92,7 @@ final class NodeClockTest {
     }
 
     @Test
-    void a_process_that_begins_anew_goes_on_with_the_time_that_was_agreed_on() {
+    void a_restarted_process_continues_with_the_agreed_time() {
         var wrong = machine();
         wrong.clock().setWall(DAY_MILLIS);
         var others = List.of(machine(), machine());
@@ -119,7 +119,7 @@ final class NodeClockTest {
     }
 
     @Test
-    void a_node_alone_counts_the_time_that_it_saw_pass_until_the_clock_is_confirmed() {
+    void a_lone_node_ages_messages_by_observed_time_until_its_clock_is_confirmed() {
         var machine = machine();
         long stored = start(machine, 1).wallMillis();
         world.runFor(60 * SECOND);
@@ -146,7 +146,7 @@ final class NodeClockTest {
     }
 
     @Test
-    void what_a_clock_that_was_behind_has_dated_is_not_old_after_a_start_with_the_right_time() {
+    void messages_dated_by_a_slow_clock_do_not_age_after_a_restart_with_the_right_time() {
         var machine = machine();
         machine.clock().setWall(-100 * DAY_MILLIS);
         long stored = start(machine, 2).wallMillis();
@@ -169,7 +169,7 @@ final class NodeClockTest {
     }
 
     @Test
-    void what_a_clock_that_was_behind_has_dated_is_not_old_once_it_is_put_right() {
+    void messages_dated_by_a_slow_clock_do_not_age_when_the_clock_is_corrected() {
         var machine = machine();
         machine.clock().setWall(-100 * DAY_MILLIS);
         var clock = start(machine, 2);
@@ -269,7 +269,7 @@ final class NodeClockTest {
 
     @ParameterizedTest
     @ValueSource(ints = {60, 900})
-    void what_a_resumed_member_stored_alone_is_not_old_when_the_other_returns(int aloneSeconds) {
+    void messages_stored_by_a_lone_resumed_member_keep_their_age_when_the_other_returns(int aloneSeconds) {
         var clock = resumedAlone();
         world.runFor(aloneSeconds * SECOND);
         long stored = clock.wallMillis();
@@ -316,7 +316,7 @@ final class NodeClockTest {
     }
 
     @Test
-    void a_node_whose_data_an_earlier_version_used_goes_on_from_the_newest_message() {
+    void a_node_without_saved_clock_state_continues_from_its_newest_message() {
         var machine = machine();
         long stored = machine.clock().wallMillis();
         machine.clock().setWall(100 * DAY_MILLIS);
@@ -328,7 +328,7 @@ final class NodeClockTest {
     }
 
     @Test
-    void a_clock_that_is_wrong_by_centuries_is_only_wrong() {
+    void a_clock_that_is_wrong_by_centuries_is_ignored_without_overflow() {
         var machine = machine();
         var others = List.of(start(machine(), 3), start(machine(), 3));
         machine.clock().setWall(365_000 * DAY_MILLIS);
@@ -339,7 +339,7 @@ final class NodeClockTest {
     }
 
     @Test
-    void members_that_do_not_report_their_time_are_nobody_to_compare_with() {
+    void members_that_do_not_report_their_time_are_ignored_in_the_comparison() {
         var machine = machine();
         machine.clock().setWall(DAY_MILLIS);
         var clock = start(machine, 3);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 final class ObservedTimeTest {
     @Test
-    void time_that_nobody_saw_makes_nothing_older() {
+    void unobserved_time_does_not_age_messages() {
         var observed = ObservedTime.whole(1_000).resumedAt(5_000).until(5_010);
         assertThat(observed.ageMillis(900, 5_010)).isEqualTo(110);
         assertThat(observed.ageMillis(1_000, 5_010)).isEqualTo(10);
@@ -26,7 +26,7 @@ final class ObservedTimeTest {
     }
 
     @Test
-    void a_clock_that_was_ahead_and_is_put_back_takes_its_gap_back() {
+    void setting_a_fast_clock_back_shrinks_the_unobserved_gap() {
         var ahead = ObservedTime.whole(1_000).resumedAt(90_000).until(90_100);
         var right = ahead.resumedAt(1_150).until(1_200);
         assertThat(right.gaps()).containsExactly(new ObservedTime.Gap(1_000, 1_150));
@@ -36,7 +36,7 @@ final class ObservedTimeTest {
     }
 
     @Test
-    void with_too_many_gaps_the_two_oldest_become_one() {
+    void the_two_oldest_gaps_are_merged_at_the_gap_limit() {
         var observed = ObservedTime.whole(0);
         for (long run = 1; run <= ObservedTime.MAX_GAPS; run++)
             observed = observed.resumedAt(100 * run).until(100 * run + 90);
@@ -47,14 +47,14 @@ final class ObservedTimeTest {
     }
 
     @Test
-    void it_is_stored_whole() {
+    void observed_time_survives_encoding() {
         var observed = ObservedTime.whole(1_000).resumedAt(5_000).until(5_010).resumedAt(6_000);
         var room = MemorySegment.ofArray(new byte[ObservedTime.MAX_BYTES]);
         assertThat(ObservedTime.decode(room.copyFrom(observed.encode()))).isEqualTo(observed);
     }
 
     @Test
-    void messages_about_clocks_are_read_back_and_others_rejected() {
+    void clock_messages_survive_encoding_and_malformed_ones_are_rejected() {
         for (var message : List.of(
                 new ClockMessage(true, -5, 0, OptionalLong.empty()),
                 new ClockMessage(false, 7, 1_700_000_000_000L, OptionalLong.of(1_600_000_000_000L)))) {

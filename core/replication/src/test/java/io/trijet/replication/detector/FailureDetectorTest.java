@@ -41,7 +41,7 @@ final class FailureDetectorTest {
     }
 
     @Test
-    void a_machine_that_vanishes_without_a_word_is_down_within_a_second() {
+    void a_member_that_loses_power_is_reported_down_within_a_second() {
         for (int seed = 0; seed < 20; seed++) {
             var cluster = ReplicatedShard.running(100 + seed, ReplicationMode.ASYNC, 3);
             cluster.run(SECOND + 7L * seed * MILLI);
@@ -95,7 +95,7 @@ final class FailureDetectorTest {
     }
 
     @Test
-    void a_member_that_is_to_lead_nothing_stays_alive_and_is_known_for_it_until_it_is_started_again() {
+    void a_yielding_member_stays_alive_and_is_known_to_yield_until_it_cancels_or_restarts() {
         var cluster = ReplicatedShard.running(5, ReplicationMode.RAFT, 3);
         var yielding = cluster.member(2);
         yielding.detector().yieldLeads();
@@ -117,7 +117,7 @@ final class FailureDetectorTest {
     }
 
     @Test
-    void who_wants_to_look_too_does_so_after_each_look_until_the_node_leaves() {
+    void a_check_listener_runs_after_each_check_until_the_node_leaves() {
         var cluster = ReplicatedShard.running(9, ReplicationMode.ASYNC, 3);
         var looks = new int[1];
         cluster.member(0).detector().afterCheck(() -> looks[0]++);
@@ -131,7 +131,7 @@ final class FailureDetectorTest {
     }
 
     @Test
-    void sleeping_itself_is_not_held_against_the_others() {
+    void a_node_that_was_paused_does_not_declare_the_others_down() {
         var cluster = ReplicatedShard.running(6, ReplicationMode.ASYNC, 3);
         cluster.run(SECOND);
         cluster.member(0).node.pause();
@@ -143,7 +143,7 @@ final class FailureDetectorTest {
     }
 
     @Test
-    void a_member_that_is_silent_again_and_again_is_given_more_time_until_it_has_been_calm() {
+    void a_member_that_pauses_repeatedly_gets_a_longer_timeout_until_it_is_stable() {
         var cluster = ReplicatedShard.running(12, ReplicationMode.ASYNC, 3);
         cluster.run(SECOND);
         for (int i = 0; i < 10; i++) {
@@ -166,7 +166,7 @@ final class FailureDetectorTest {
     }
 
     @Test
-    void what_troubles_a_node_is_known_to_the_others() {
+    void a_nodes_reported_trouble_makes_it_suspect_to_the_others() {
         var cluster = ReplicatedShard.running(7, ReplicationMode.ASYNC, 3);
         var troubled = cluster.member(2).detector();
         troubled.report("broker-a", Optional.of("its disk is slow"));
@@ -179,7 +179,7 @@ final class FailureDetectorTest {
     }
 
     @Test
-    void changes_are_reported_in_order_on_the_lane_that_asked() {
+    void health_changes_are_reported_in_order_on_the_listeners_lane() {
         var cluster = ReplicatedShard.running(8, ReplicationMode.ASYNC, 3);
         cluster.run(SECOND);
         var heard = new ArrayList<String>();
@@ -195,7 +195,7 @@ final class FailureDetectorTest {
     }
 
     @Test
-    void a_stranger_is_down_because_members_come_and_leave() {
+    void an_unknown_node_is_reported_as_down() {
         var cluster = ReplicatedShard.running(9, ReplicationMode.ASYNC, 2);
         var health = cluster.member(0).detector().health(new NodeId("n9"));
         assertThat(health.state()).isEqualTo(State.DOWN);
@@ -203,7 +203,7 @@ final class FailureDetectorTest {
     }
 
     @Test
-    void a_heartbeat_is_read_as_it_was_written_and_noise_is_not_a_heartbeat() {
+    void a_heartbeat_survives_encoding_and_a_truncated_one_is_rejected() {
         var leads = List.of(new NodeHeartbeat.Lead(1L << 40, 1), new NodeHeartbeat.Lead(3, NodeHeartbeat.NOBODY));
         var heartbeat = new NodeHeartbeat(NodeHeartbeat.Intent.LEAVES, 2, 77, 1234, 5, leads, "a disk, with an ü");
         assertThat(NodeHeartbeat.decode(heartbeat.encode())).contains(heartbeat);
@@ -236,7 +236,7 @@ final class FailureDetectorTest {
     }
 
     @Test
-    void what_a_member_says_of_the_leaders_is_received_as_long_as_it_is_alive() {
+    void a_members_leader_claims_are_known_only_while_it_is_alive() {
         var cluster = ReplicatedShard.running(10, ReplicationMode.ASYNC, 3);
         var leader = new LeaderClaim(5, Optional.of(cluster.member(1).id()));
         cluster.member(2).detector().claim(() -> List.of(leader, new LeaderClaim(7, Optional.empty())));

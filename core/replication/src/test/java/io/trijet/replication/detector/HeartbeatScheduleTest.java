@@ -14,7 +14,7 @@ class HeartbeatScheduleTest {
     }
 
     @Test
-    void heartbeats_fall_on_whole_multiples_whenever_the_one_before_ran() {
+    void heartbeats_are_scheduled_on_multiples_of_the_interval() {
         assertThat(HeartbeatSchedule.after(nanos(0), TENTH)).isEqualTo(nanos(100));
         assertThat(HeartbeatSchedule.after(nanos(99), TENTH)).isEqualTo(nanos(100));
         assertThat(HeartbeatSchedule.after(nanos(100), TENTH)).isEqualTo(nanos(200));
@@ -22,7 +22,7 @@ class HeartbeatScheduleTest {
     }
 
     @Test
-    void every_second_half_heartbeat_is_a_whole_one() {
+    void every_second_half_interval_tick_falls_on_a_full_interval() {
         var half = TENTH.dividedBy(2);
         long first = HeartbeatSchedule.after(nanos(120), half);
         long second = HeartbeatSchedule.after(first, half);
@@ -34,7 +34,7 @@ class HeartbeatScheduleTest {
 
     /// The monotonic clock has no origin: it may be negative.
     @Test
-    void below_zero_is_like_above() {
+    void the_schedule_works_for_negative_clock_values() {
         assertThat(HeartbeatSchedule.after(nanos(-250), TENTH)).isEqualTo(nanos(-200));
         assertThat(HeartbeatSchedule.after(nanos(-100), TENTH)).isZero();
         assertThat(HeartbeatSchedule.count(nanos(-1), TENTH)).isEqualTo(-1);

@@ -37,7 +37,7 @@ final class ConfigurationHistoryTest {
     }
 
     @Test
-    void a_change_holds_at_once_survives_a_power_cut_and_goes_with_its_record() throws IOException {
+    void a_configuration_applies_at_once_survives_a_power_cut_and_is_lost_with_its_record() throws IOException {
         var history = open(100);
         assertThat(history.voting()).isEqualTo(VotingConfiguration.ofFirst(3));
         history.appended(history.proposal(2, BOTH), 200);
@@ -52,7 +52,7 @@ final class ConfigurationHistoryTest {
     }
 
     @Test
-    void what_is_cut_off_holds_no_more_and_what_others_committed_does() throws IOException {
+    void a_truncation_reverts_a_configuration_unless_it_was_learned_as_committed() throws IOException {
         var history = open(100);
         history.appended(history.proposal(2, BOTH), 200);
         assertThat(history.truncateTo(200)).isFalse();
@@ -69,7 +69,7 @@ final class ConfigurationHistoryTest {
     }
 
     @Test
-    void it_goes_on_without_those_that_the_cluster_began_with() throws IOException {
+    void the_voters_stay_known_after_the_initial_members_have_left() throws IOException {
         var history = open(100);
         var others = VotingConfiguration.of(MemberSet.of(2, 3), 200);
         history.appended(history.proposal(2, others), 200);
@@ -90,7 +90,7 @@ final class ConfigurationHistoryTest {
     }
 
     @Test
-    void voters_of_the_cluster_whose_backup_was_restored_count_no_more() throws IOException {
+    void the_voters_of_the_backed_up_cluster_are_ignored_after_a_restore() throws IOException {
         var own = Stream.of("n0", "n1", "n2", "n3").map(NodeId::new).toList();
         ConfigurationHistory.beginAt(disk, own, 7, 500);
         var history = open(500);
@@ -103,7 +103,7 @@ final class ConfigurationHistoryTest {
     }
 
     @Test
-    void nodes_that_number_each_other_otherwise_do_not_run_together() throws IOException {
+    void a_member_list_in_a_different_order_is_rejected() throws IOException {
         var history = open(100);
         history.appended(history.proposal(2, BOTH), 200);
         var other = membership("n0", "n2", "n1", "n3");

@@ -11,12 +11,12 @@ final class CatchUpRoundsTest {
     private final CatchUpRounds catchUp = new CatchUpRounds();
 
     @Test
-    void whoever_has_all_has_caught_up_at_once() {
+    void a_member_that_has_the_whole_log_is_caught_up_at_once() {
         assertThat(catchUp.isDone(100, 100, 7)).isTrue();
     }
 
     @Test
-    void after_a_long_round_what_came_meanwhile_is_fetched_in_another_one() {
+    void a_long_catch_up_round_is_followed_by_another_round() {
         assertThat(catchUp.isDone(0, 1_000, 0)).isFalse();
         assertThat(catchUp.isDone(999, 1_500, 5 * SHORT)).isFalse();
         assertThat(catchUp.isDone(1_000, 1_500, 6 * SHORT)).as("a long round").isFalse();

@@ -30,7 +30,7 @@ final class CatchUpThrottleTest {
 
     @ParameterizedTest
     @CsvSource({"32, 1, 32", "32, 40, 80", "0, 40, 1000"})
-    void a_copy_has_its_limit_and_twice_what_is_new_at_least(long limit, long newMib, long expected) {
+    void catch_up_runs_at_its_limit_or_at_twice_the_write_rate_if_that_is_higher(long limit, long newMib, long expected) {
         assertThat(speed(limit * MIB, newMib * MIB) / MIB).isCloseTo(expected, within(expected / 10 + 2));
     }
 
@@ -48,7 +48,7 @@ final class CatchUpThrottleTest {
     }
 
     @Test
-    void without_new_messages_it_takes_what_it_can() {
+    void catch_up_is_not_throttled_on_an_almost_idle_log() {
         assertThat(speed(32 * MIB, 2_000) / MIB).isGreaterThan(900);
     }
 

@@ -24,30 +24,30 @@ final class CommitRuleTest {
         "100, '0 100', 100",
         "100, '120 130', 100"
     })
-    void sync_is_safe_where_leader_and_furthest_replica_are(long local, String replicas, long expected) {
+    void with_one_required_replica_the_safe_end_is_limited_by_the_leader_and_the_furthest_follower(long local, String replicas, long expected) {
         assertThat(safeEnd(new CommitRule.Copied(1), local, replicas)).isEqualTo(expected);
     }
 
     @ParameterizedTest(name = "local {0}, replicas {1}: {2}")
     @CsvSource({"100, '40', 0", "100, '40 60', 40", "100, '40 60 50', 50", "100, '200 200', 100"})
-    void two_copies_are_safe_where_the_second_furthest_is(long local, String replicas, long expected) {
+    void with_two_required_replicas_the_safe_end_is_limited_by_the_second_furthest_follower(long local, String replicas, long expected) {
         assertThat(safeEnd(new CommitRule.Copied(2), local, replicas)).isEqualTo(expected);
     }
 
     @ParameterizedTest
     @CsvSource({"0, ''", "100, ''", "100, '5'", "100, '500'"})
-    void alone_is_safe_where_the_leader_is(long local, String replicas) {
+    void under_the_local_rule_the_safe_end_is_the_leaders_end(long local, String replicas) {
         assertThat(safeEnd(new CommitRule.Local(), local, replicas)).isEqualTo(local);
     }
 
     @Test
-    void only_the_first_replicas_count() {
+    void array_entries_beyond_the_replica_count_are_ignored() {
         assertThat(new CommitRule.Copied(1).safeEnd(100, new long[] {10, 90}, 1))
                 .isEqualTo(10);
     }
 
     @Test
-    void copies_agree_with_sorting_whatever_comes() {
+    void the_safe_end_matches_a_reference_that_sorts() {
         var chance = new Random(7);
         for (int i = 0; i < 20_000; i++) {
             var replicas = chance.longs(chance.nextInt(6), 0, 50).toArray();
@@ -62,7 +62,7 @@ final class CommitRuleTest {
     }
 
     @Test
-    void no_copy_is_not_a_rule() {
+    void a_rule_with_zero_required_replicas_is_rejected() {
         assertThatThrownBy(() -> new CommitRule.Copied(0)).hasMessage("copies must be at least 1, was 0");
     }
 

@@ -17,7 +17,7 @@ final class ServedWaitsTest {
     private final List<String> heard = new ArrayList<>();
 
     @Test
-    void a_wait_is_over_when_its_position_is_served_or_its_time_has_come() {
+    void a_wait_ends_when_its_position_is_served_or_its_deadline_passes() {
         waits.add(100, 1_000, () -> heard.add("at 100"));
         waits.add(200, 2_000, () -> heard.add("at 200"));
         waits.add(300, 3_000, () -> heard.add("at 300"));
@@ -32,7 +32,7 @@ final class ServedWaitsTest {
     }
 
     @Test
-    void who_asks_again_when_his_wait_is_over_waits_anew() {
+    void a_wait_added_by_a_callback_is_not_released_in_the_same_pass() {
         waits.add(100, 1_000, () -> waits.add(200, 1_000, () -> heard.add("again")));
         waits.releaseAll();
         assertThat(heard).isEmpty();
@@ -41,7 +41,7 @@ final class ServedWaitsTest {
     }
 
     @Test
-    void as_many_wait_as_may_and_one_more_lets_the_oldest_go() {
+    void one_wait_above_the_limit_releases_the_oldest() {
         for (int i = 0; i < ServedWaits.MAX.standard(); i++) {
             int number = i;
             waits.add(i, 1, () -> heard.add("wait " + number));

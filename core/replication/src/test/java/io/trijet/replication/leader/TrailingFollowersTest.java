@@ -14,7 +14,7 @@ final class TrailingFollowersTest {
     private static final int MESSAGES = 200;
 
     @Test
-    void the_third_copy_takes_a_few_appends_and_is_whole_soon_after_the_last_message() {
+    void the_trailing_follower_gets_batched_appends_and_catches_up_soon_after_the_last_message() {
         var cluster = ReplicatedShard.running(1, ReplicationMode.RAFT, 3);
         long before = cluster.member(0).meter().count(ReplicationMetric.SHIPMENTS);
         sendDensely(cluster);
@@ -30,7 +30,7 @@ final class TrailingFollowersTest {
     }
 
     @Test
-    void whoever_trailed_is_needed_at_once_when_the_other_follower_hangs() {
+    void the_trailing_follower_is_used_at_once_when_the_other_follower_hangs() {
         var cluster = ReplicatedShard.running(2, ReplicationMode.RAFT, 3);
         sendDensely(cluster);
         cluster.member(1).node.pause();

@@ -291,7 +291,7 @@ final class RelayingNetworkTest {
     }
 
     @Test
-    void a_node_that_hears_all_but_reaches_none_takes_them_for_down_until_it_does() throws IOException {
+    void a_node_that_can_receive_but_not_send_considers_its_peers_down_until_it_can() throws IOException {
         start(3, FeatureLevel.RELAYS);
         network.brokenByCut(0);
         network.cutOneWay(id(0), id(1));
@@ -305,7 +305,7 @@ final class RelayingNetworkTest {
     }
 
     @Test
-    void a_restarted_node_takes_a_member_for_down_that_it_hears_without_a_connection() throws IOException {
+    void a_restarted_node_considers_a_member_down_that_it_receives_from_but_cannot_reach() throws IOException {
         start(2, FeatureLevel.RELAYS);
         network.cutOneWay(id(0), id(1));
         restart(0, FeatureLevel.RELAYS);

@@ -82,7 +82,7 @@ final class GroupCommitTest {
     }
 
     @Test
-    void after_a_large_fsync_the_next_carries_what_was_written_in_the_meantime() {
+    void writes_after_a_large_fsync_are_gathered_into_one_fsync() {
         write(GroupCommit.GATHER_FROM_BYTES.standard());
         for (int i = 0; i < 19; i++) {
             write(64);
@@ -94,7 +94,7 @@ final class GroupCommitTest {
     }
 
     @Test
-    void what_is_put_off_is_shipped_when_its_fsync_begins() {
+    void deferred_records_are_shipped_when_their_fsync_begins() {
         write(GroupCommit.GATHER_FROM_BYTES.standard());
         long fsynced = log.end();
         assertThat(commit.isDeferred(fsynced)).isFalse();
@@ -117,7 +117,7 @@ final class GroupCommitTest {
     }
 
     @Test
-    void once_enough_waits_nothing_waits_any_more() {
+    void the_fsync_starts_at_once_when_enough_bytes_are_waiting() {
         gatherFor(Duration.ofHours(1));
         write(GroupCommit.GATHER_FROM_BYTES.standard());
         long first = log.end();
@@ -130,7 +130,7 @@ final class GroupCommitTest {
     }
 
     @Test
-    void nobody_waits_who_comes_after_the_time() {
+    void a_write_that_arrives_after_the_gathering_period_is_fsynced_at_once() {
         write(GroupCommit.GATHER_FROM_BYTES.standard());
         settle();
         write(64);
@@ -148,7 +148,7 @@ final class GroupCommitTest {
     }
 
     @Test
-    void the_first_of_a_burst_is_put_off_until_the_rest_has_come() {
+    void the_first_write_of_a_burst_is_deferred_until_the_other_writers_arrive() {
         slowBurst();
         long first = log.end();
         commit.appended();
@@ -160,7 +160,7 @@ final class GroupCommitTest {
     }
 
     @Test
-    void the_first_of_a_burst_is_fsynced_if_nobody_follows() {
+    void the_first_write_of_a_burst_is_fsynced_if_no_other_follows() {
         slowBurst();
         commit.appended();
         write(64);
@@ -170,7 +170,7 @@ final class GroupCommitTest {
     }
 
     @Test
-    void once_stopped_it_fsyncs_nothing_more() {
+    void a_stopped_group_commit_starts_no_more_fsyncs() {
         write(GroupCommit.GATHER_FROM_BYTES.standard());
         long fsynced = log.end();
         write(64);

@@ -46,7 +46,7 @@ final class SnapshotInstallTest {
     }
 
     @Test
-    void a_replica_whose_log_ends_before_the_leaders_begins_gets_a_checkpoint() {
+    void a_replica_whose_log_ends_before_the_leaders_start_gets_a_snapshot() {
         var cluster = withoutBeginning(2);
         cluster.member(1).start();
         cluster.awaitInSync(0);
@@ -78,7 +78,7 @@ final class SnapshotInstallTest {
     }
 
     @Test
-    void an_installed_replica_counts_only_once_its_log_has_come_to_its_state() {
+    void a_replica_counts_only_once_its_log_has_reached_the_snapshot_position() {
         var cluster = withoutBeginning(16);
         cluster.member(2).node.kill();
         cluster.run(SECOND);
@@ -101,7 +101,7 @@ final class SnapshotInstallTest {
     }
 
     @Test
-    void what_came_before_a_crash_is_not_sent_again() {
+    void log_received_before_a_crash_during_an_install_is_not_sent_again() {
         var cluster = withoutBeginning(17);
         var leader = cluster.member(0);
         var installed = cluster.member(1);
@@ -124,7 +124,7 @@ final class SnapshotInstallTest {
     }
 
     @Test
-    void a_replica_that_retention_overtakes_while_it_is_installed_begins_anew_and_gets_there() {
+    void a_replica_that_retention_overtakes_during_an_install_gets_a_second_snapshot() {
         var cluster = withoutBeginning(18);
         var leader = cluster.member(0);
         var installed = cluster.member(1);
@@ -146,7 +146,7 @@ final class SnapshotInstallTest {
     /// begins at its place, that was taken for damage, for ever.
     @ParameterizedTest
     @ValueSource(ints = {1000, 777})
-    void a_state_that_the_log_went_past_differently_is_void_and_another_one_comes(int messageBytes) {
+    void a_pending_snapshot_is_replaced_if_the_new_leaders_log_diverges_below_it(int messageBytes) {
         var cluster = withoutBeginning(new ReplicatedShard(19, ReplicationMode.ASYNC, 3));
         var old = cluster.member(0);
         var installed = cluster.member(1);
@@ -194,7 +194,7 @@ final class SnapshotInstallTest {
 
     /// It would refuse a snapshot at a point that its own log has.
     @Test
-    void a_replica_that_diverged_exactly_at_the_leaders_start_is_cut_there() {
+    void a_replica_that_diverged_exactly_at_the_leaders_start_is_truncated_there() {
         var cluster = diverged();
         var leader = cluster.member(1);
         long fork = leader.log().terms().get(1).position();
@@ -288,7 +288,7 @@ final class SnapshotInstallTest {
     }
 
     @Test
-    void a_checkpoint_survives_a_bad_network() {
+    void a_snapshot_is_installed_over_a_lossy_network() {
         var cluster = withoutBeginning(3);
         cluster.network.quality(LinkQuality.PERFECT
                 .withDelay(100_000, 500_000)
@@ -302,7 +302,7 @@ final class SnapshotInstallTest {
     }
 
     @Test
-    void a_crash_while_beginning_anew_is_finished_at_the_next_start() {
+    void an_install_interrupted_by_a_crash_is_finished_at_the_next_start() {
         // At every disk call in turn, until one run gets through without a crash.
         int crashes = 0;
         for (long call = 1; ; call += 2) {
@@ -330,7 +330,7 @@ final class SnapshotInstallTest {
     }
 
     @Test
-    void an_installed_replica_is_given_its_state_again_until_its_broker_has_a_checkpoint() {
+    void a_snapshot_is_restored_at_each_start_until_the_broker_has_its_own_checkpoint() {
         var cluster = withoutBeginning(5);
         var installed = cluster.member(1);
         installed.start();
@@ -378,7 +378,7 @@ final class SnapshotInstallTest {
     }
 
     @Test
-    void a_replica_that_was_just_installed_goes_on_with_another_leader() {
+    void a_snapshot_install_continues_with_a_new_leader() {
         var cluster = withoutBeginning(7);
         cluster.awaitInSync(0);
         var installed = cluster.member(1);
@@ -393,7 +393,7 @@ final class SnapshotInstallTest {
     }
 
     @Test
-    void a_checkpoint_that_is_too_large_is_rejected_and_said() {
+    void a_snapshot_that_is_too_large_is_rejected_and_counted() {
         var limits = new ReplicationConfig.Limits(1 << 20, 64 * 1024, 19_999);
         var normal = ReplicatedShard.config(FlushMode.SYNC);
         var cluster = withoutBeginning(new ReplicatedShard(
@@ -408,7 +408,7 @@ final class SnapshotInstallTest {
     }
 
     @Test
-    void a_wiped_replica_is_fed_anew_and_counts_only_after_hearing_every_other_member() {
+    void a_wiped_replica_counts_only_after_contact_with_every_other_member() {
         var cluster = ReplicatedShard.running(7, ReplicationMode.SYNC, 3);
         cluster.sendSafely(0, 10);
         cluster.member(2).node.kill();
@@ -434,7 +434,7 @@ final class SnapshotInstallTest {
     }
 
     @Test
-    void a_wiped_replica_learns_a_promise_it_forgot_before_it_confirms_anything() {
+    void a_wiped_replica_acknowledges_nothing_to_a_deposed_leader() {
         var cluster = ReplicatedShard.running(8, ReplicationMode.SYNC, 3);
         cluster.sendSafely(0, 2);
         // n0 is cut off; n2 promised n1 a new term and then loses its disk.
@@ -458,7 +458,7 @@ final class SnapshotInstallTest {
     }
 
     @Test
-    void a_wiped_leader_does_not_found_a_second_cluster() {
+    void a_wiped_leader_does_not_form_a_second_cluster() {
         var cluster = ReplicatedShard.running(9, ReplicationMode.SYNC, 2);
         cluster.sendSafely(0, 5);
         cluster.member(0).node.kill();
@@ -476,7 +476,7 @@ final class SnapshotInstallTest {
     }
 
     @Test
-    void log_that_a_replica_needs_is_kept_but_only_so_much_of_it() {
+    void the_log_is_retained_for_an_absent_replica_up_to_a_limit() {
         var cluster = ReplicatedShard.running(10, ReplicationMode.SYNC, 3);
         cluster.sendSafely(0, 1);
         cluster.awaitInSync(0);
@@ -513,7 +513,7 @@ final class SnapshotInstallTest {
     }
 
     @Test
-    void a_lagging_replica_is_not_worth_waiting_for() {
+    void the_leader_stops_waiting_for_a_replica_beyond_the_lag_limit() {
         var pace = new ReplicationConfig.Pace(
                 Duration.ofMillis(100),
                 Duration.ofMillis(200),
@@ -542,7 +542,7 @@ final class SnapshotInstallTest {
     }
 
     @Test
-    void a_replaced_replica_gets_its_copy_slowly_while_messages_come() {
+    void a_replaced_replica_catches_up_at_a_throttled_rate_under_traffic() {
         var cluster = copying(ReplicationMode.SYNC, 40_000);
         send(cluster, 200);
         long missed = cluster.member(0).log().end();
@@ -617,7 +617,7 @@ final class SnapshotInstallTest {
     }
 
     @Test
-    void damage_that_retention_overtakes_during_an_install_is_given_up_afterwards() {
+    void a_corrupt_range_that_retention_overtakes_during_an_install_is_abandoned() {
         var cluster = withoutBeginning(20);
         cluster.sendSafely(0, 1);
         cluster.member(0).checkpoint();

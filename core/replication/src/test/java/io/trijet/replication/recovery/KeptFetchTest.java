@@ -26,7 +26,7 @@ final class KeptFetchTest {
     /// question for the first start comes right after the second.
     @ParameterizedTest
     @MethodSource("delaysMillis")
-    void a_replica_is_whole_only_with_what_is_kept_below_its_last_start(int delayMillis) {
+    void an_install_completes_only_with_the_kept_messages_below_the_latest_log_start(int delayMillis) {
         var cluster = ReplicatedShard.running(1, ReplicationMode.SYNC, 3);
         assertThat(cluster.promote(2, false)).isInstanceOf(PromoteOutcome.Promoted.class);
         var giver = cluster.member(0);
@@ -52,7 +52,7 @@ final class KeptFetchTest {
     }
 
     @Test
-    void a_leader_does_not_take_its_log_for_the_most_recent_if_it_is_asked_from_a_later_term() {
+    void a_leader_does_not_serve_kept_files_as_current_to_a_request_from_a_later_term() {
         var cluster = ReplicatedShard.running(1, ReplicationMode.SYNC, 3);
         var leader = cluster.member(0);
         long term = leader.log().lastPoint().term();

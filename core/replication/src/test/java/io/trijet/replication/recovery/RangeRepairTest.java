@@ -134,7 +134,7 @@ public final class RangeRepairTest {
     }
 
     @Test
-    void a_follower_that_was_empty_finds_the_leaders_damage_and_another_one_mends_it() {
+    void damage_on_the_leader_is_repaired_while_an_empty_follower_catches_up() {
         var cluster = filled(23, ReplicationMode.SYNC, 3);
         cluster.member(2).node.kill();
         cluster.member(2).wipe();
@@ -148,7 +148,7 @@ public final class RangeRepairTest {
 
     /// Found by the simulator: the range reaches into a tail that nobody else ever had.
     @Test
-    void damage_around_the_point_where_the_leaders_log_goes_on_differently_is_fetched_at_the_next_start()
+    void damage_around_the_divergence_point_stops_the_member_and_is_refetched_at_the_next_start()
             throws IOException {
         var cluster = filled(26, ReplicationMode.SYNC, 2);
         var former = cluster.member(0);
@@ -181,7 +181,7 @@ public final class RangeRepairTest {
     @EnumSource(
             value = ReplicationMode.class,
             names = {"ASYNC", "SYNC"})
-    void a_leader_whose_disk_lost_what_nobody_else_had_asks_for_another_one(ReplicationMode mode) {
+    void a_leader_with_damage_in_unreplicated_records_advises_a_promotion(ReplicationMode mode) {
         var cluster = filled(29, mode, 3);
         var former = cluster.member(0);
         for (int i = 1; i < 3; i++) cluster.member(i).node.kill();
@@ -208,7 +208,7 @@ public final class RangeRepairTest {
     /// The leader cannot read the point at which its followers would continue, so replication never starts.
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
-    void a_leader_whose_damage_spans_the_end_of_its_followers_logs_asks_for_another_one(int size) {
+    void a_leader_with_damage_across_the_end_of_its_followers_logs_advises_a_promotion(int size) {
         var cluster = filled(29, ReplicationMode.SYNC, size);
         var former = cluster.member(0);
         long shared = former.log().end();
@@ -237,7 +237,7 @@ public final class RangeRepairTest {
     }
 
     @Test
-    void what_both_lost_comes_from_nobody_and_nothing_is_served_instead() {
+    void a_record_that_is_corrupt_on_all_replicas_fails_its_reads_but_not_those_of_its_neighbours() {
         var cluster = filled(24, ReplicationMode.SYNC, 2);
         long position = rot(cluster, 0, 17);
         rotAt(cluster, 1, position);
@@ -266,7 +266,7 @@ public final class RangeRepairTest {
     }
 
     @Test
-    void the_best_placed_member_with_damage_leads_only_once_another_one_has_repaired_it() {
+    void a_damaged_member_can_be_promoted_only_after_its_repair() {
         var cluster = filled(26, ReplicationMode.SYNC, 3);
         cluster.member(2).node.kill();
         cluster.sendSafely(0, 5);
@@ -288,7 +288,7 @@ public final class RangeRepairTest {
     }
 
     @Test
-    void a_member_gives_only_what_it_has_between_the_very_points() {
+    void a_member_serves_a_range_only_if_both_end_points_match_its_log() {
         var cluster = filled(27, ReplicationMode.SYNC, 2);
         var giver = cluster.member(0);
         long given = giver.count(ReplicationMetric.RANGE_BYTES_GIVEN);

@@ -89,7 +89,7 @@ final class MemberCodecTest {
 
     @ParameterizedTest
     @MethodSource("messages")
-    void what_is_written_is_read_again(MemberMessage message) throws MalformedMemberMessageException {
+    void every_member_message_survives_encoding(MemberMessage message) throws MalformedMemberMessageException {
         var decoded = decode(encode(message));
         // Bodies are compared by what they hold.
         assertThat(encode(decoded)).isEqualTo(encode(message));
@@ -98,7 +98,7 @@ final class MemberCodecTest {
 
     @ParameterizedTest
     @MethodSource("messages")
-    void what_is_cut_short_or_too_long_is_malformed(MemberMessage message) {
+    void a_truncated_or_overlong_message_is_malformed(MemberMessage message) {
         var bytes = encode(message);
         for (int length = 0; length < bytes.length; length++) {
             var cut = Arrays.copyOf(bytes, length);
@@ -109,7 +109,7 @@ final class MemberCodecTest {
     }
 
     @Test
-    void noise_is_malformed_or_a_message_and_nothing_else() {
+    void random_corruption_decodes_to_a_message_or_is_reported_as_malformed() {
         var chance = new Random(3);
         var samples = new ArrayList<>(messages().map(MemberCodecTest::encode).toList());
         for (int i = 0; i < 50_000; i++) {
@@ -125,7 +125,7 @@ final class MemberCodecTest {
     }
 
     @Test
-    void the_challenges_push_and_progress_report_are_inside() {
+    void an_append_ends_with_offset_size_and_body_and_its_response_with_the_offset() {
         var body = MemorySegment.ofArray(new byte[] {9, 9, 9, 9, 9, 9, 9, 9});
         var push = encode(new MemberMessage.Append(1024, 1, new LogPoint(1024, 0x2a0, 5), 0, 0, body));
         // masterOffset 8, bodySize 4, body.
@@ -145,7 +145,7 @@ final class MemberCodecTest {
     }
 
     @Test
-    void a_long_history_is_reported_from_its_end() {
+    void only_the_latest_terms_of_a_long_history_are_sent() {
         var terms = new ArrayList<TermStart>();
         for (int i = 0; i < MemberCodec.MAX_TERMS + 1; i++) terms.add(new TermStart(i + 1, i));
         assertThat(MemberCodec.latest(terms)).hasSize(MemberCodec.MAX_TERMS);

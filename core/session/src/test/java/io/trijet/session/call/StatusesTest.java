@@ -21,12 +21,12 @@ final class StatusesTest {
         ResponseCode.NO_MESSAGE + ", INVALID_RECEIPT_HANDLE",
         ResponseCode.SYSTEM_ERROR + ", INTERNAL_SERVER_ERROR"
     })
-    void a_rejection_keeps_its_words(int code, Code expected) {
+    void a_rejection_maps_to_a_status_with_the_same_remark(int code, Code expected) {
         assertThat(Statuses.of(Response.reject(code, "why"))).isEqualTo(Statuses.of(expected, "why"));
     }
 
     @Test
-    void success_is_ok_and_silence_a_timeout() {
+    void success_maps_to_ok_and_an_unknown_outcome_to_a_timeout() {
         assertThat(Statuses.of(Response.ok())).isEqualTo(Statuses.OK);
         assertThat(Statuses.of(new Result.Unknown("lost")).getCode()).isEqualTo(Code.PROXY_TIMEOUT);
     }

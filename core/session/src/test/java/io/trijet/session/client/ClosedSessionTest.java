@@ -57,7 +57,7 @@ final class ClosedSessionTest {
     }
 
     @Test
-    void its_established_streams_end_and_one_that_waits_for_its_settings_stays_open() {
+    void closing_a_session_ends_established_streams_but_not_one_that_waits_for_its_settings() {
         var memory = environment.memory().open(MemoryHolder.SESSIONS);
         var settings = Settings.newBuilder()
                 .setPublishing(Publishing.getDefaultInstance())

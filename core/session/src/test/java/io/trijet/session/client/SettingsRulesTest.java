@@ -30,7 +30,7 @@ final class SettingsRulesTest {
     }
 
     @Test
-    void a_producer_learns_how_to_try_again_and_how_large_bodies_may_be() {
+    void producer_settings_have_the_backoff_policy_and_the_maximum_body_size() {
         var topic = Resource.newBuilder().setName("T");
         var wanted = Settings.newBuilder()
                 .setClientType(ClientType.PRODUCER)
@@ -49,7 +49,7 @@ final class SettingsRulesTest {
     }
 
     @Test
-    void a_consumer_learns_what_its_group_is_configured_to() {
+    void consumer_settings_follow_the_group_config() {
         var wanted = Settings.newBuilder()
                 .setClientType(ClientType.PUSH_CONSUMER)
                 .setSubscription(Subscription.getDefaultInstance())
@@ -80,7 +80,7 @@ final class SettingsRulesTest {
     }
 
     @Test
-    void retries_follow_the_groups_policy_then_retry_delay_then_the_levels() {
+    void retry_delays_come_from_the_group_policy_then_the_retry_delay_key_then_the_delay_levels() {
         var levels = new DelayLimits(DelayLevels.parse("2s 1m 2d"), Duration.ofDays(3), Optional.empty(), true);
         var fixed = new DelayLimits(levels.levels(), levels.maxDelay(), Optional.of(Duration.ofSeconds(3)), true);
         var own = group("""

@@ -51,7 +51,7 @@ final class MessageRulesTest {
     }
 
     @Test
-    void what_rocketmq_rejects_is_rejected_with_its_code() {
+    void an_illegal_id_tag_key_or_message_group_is_rejected_with_rocketmqs_code() {
         assertThat(codeOf(SystemProperties.Builder::clearMessageId)).isEqualTo(Code.ILLEGAL_MESSAGE_ID);
         assertThat(codeOf(system -> system.setTag("a|b"))).isEqualTo(Code.ILLEGAL_MESSAGE_TAG);
         assertThat(codeOf(system -> system.setTag("a\tb"))).isEqualTo(Code.ILLEGAL_MESSAGE_TAG);
@@ -83,7 +83,7 @@ final class MessageRulesTest {
     }
 
     @Test
-    void no_property_brings_another_one_with_it() {
+    void reserved_property_names_and_separator_characters_are_rejected() {
         assertThat(codeOfProperty("KEYS", "k")).isEqualTo(Code.ILLEGAL_MESSAGE_PROPERTY_KEY);
         assertThat(codeOfProperty("", "v")).isEqualTo(Code.ILLEGAL_MESSAGE_PROPERTY_KEY);
         assertThat(codeOfProperty("a\1b", "v")).isEqualTo(Code.ILLEGAL_MESSAGE_PROPERTY_KEY);

@@ -95,7 +95,7 @@ final class MessagesTest {
 
     @ParameterizedTest
     @CsvSource({"1800000000000000, 253402300799", "-9223372036854775808, -62135596800", "1800000000000, 1800000000"})
-    void a_time_stays_within_what_clients_can_read(String millis, long seconds) {
+    void a_delivery_timestamp_is_clamped_to_the_range_that_clients_can_read(String millis, long seconds) {
         var properties = MessageProperties.of(Map.of(PropertyNames.TIMER_DELIVER_MILLIS, millis));
         var message = Messages.toClient(stored(properties, 0, utf8("body")), "T", new BodyDecompressor(Language.JAVA));
         assertThat(message.getSystemProperties().getDeliveryTimestamp().getSeconds())
@@ -103,7 +103,7 @@ final class MessagesTest {
     }
 
     @Test
-    void a_consumer_gets_what_was_sent() {
+    void a_consumer_gets_the_body_and_properties_that_were_sent() {
         var properties = Messages.properties(sent(_ -> {}));
         assertThat(properties.get(PropertyNames.UNIQUE_KEY)).contains(ID);
         assertThat(properties.get(PropertyNames.TAGS)).contains("tag");
@@ -154,7 +154,7 @@ final class MessagesTest {
     }
 
     @Test
-    void the_type_follows_from_what_the_message_asks_for() {
+    void the_message_type_is_derived_from_the_system_properties() {
         assertThat(Messages.typeOf(sent(_ -> {}))).isEqualTo(MessageType.NORMAL);
         assertThat(Messages.typeOf(sent(system -> system.setMessageGroup("a")))).isEqualTo(MessageType.FIFO);
         assertThat(Messages.typeOf(sent(system -> system.setDeliveryTimestamp(Times.point(1)))))

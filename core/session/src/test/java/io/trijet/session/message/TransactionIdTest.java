@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class TransactionIdTest {
     @Test
-    void what_is_written_is_read() {
+    void a_transaction_id_survives_encoding() {
         var id = new TransactionId("broker-a", 5, 1L << 52);
         assertThat(TransactionId.read(id.write())).contains(id);
     }
@@ -17,7 +17,7 @@ final class TransactionIdTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"", "0102FC000000017ADE0B3AE54100000001", "broker-a 5", "broker-a five 6", "broker-a 5 6 7"})
-    void other_text_is_no_transaction(String text) {
+    void a_malformed_transaction_id_is_rejected(String text) {
         assertThat(TransactionId.read(text)).isEmpty();
     }
 }

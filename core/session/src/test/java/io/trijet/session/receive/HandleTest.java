@@ -26,7 +26,7 @@ final class HandleTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "no handle", "0 1797867824788 15000 0 0 broker-a 3 0", "0 1 2 0 0 broker-a 3 0 far"})
-    void other_text_is_no_handle(String text) {
+    void a_malformed_handle_is_rejected(String text) {
         assertThat(Handle.read(text)).isEmpty();
     }
 }

@@ -76,7 +76,7 @@ final class RouteEndpointsTest {
     }
 
     @Test
-    void a_client_that_takes_one_address_gets_the_one_it_knows_or_this_nodes() {
+    void a_single_address_client_gets_its_configured_address_or_this_nodes() {
         var node = caller("DOTNET", false);
         assertThat(RouteEndpoints.of(NUMBERS, CONFIGURED, node)).isEqualTo(CONFIGURED);
         var none = Endpoints.getDefaultInstance();

@@ -115,7 +115,7 @@ final class ClusterRetentionTest {
     }
 
     @Test
-    void only_a_large_log_that_is_a_cause_of_the_pressure_relieves_a_disk() {
+    void deleting_a_log_relieves_a_disk_only_if_that_log_is_large_enough() {
         var limits = Retention.Limits.DEFAULT;
         assertThat(DiskPressureRule.pressure(limits, new DiskState(849, List.of(800)), 0))
                 .isEqualTo(Pressure.HAS_ROOM);

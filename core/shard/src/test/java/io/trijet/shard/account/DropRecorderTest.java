@@ -35,7 +35,7 @@ final class DropRecorderTest {
     }
 
     @Test
-    void the_pieces_of_a_large_record_have_its_effect_and_end_with_its_cause() {
+    void a_large_drop_record_is_split_into_equivalent_pieces_that_end_with_its_cause() {
         var watermarks = IntStream.range(0, 600)
                 .mapToObj(i -> new GroupOffset("g", new QueueKey("U", i), i))
                 .toList();

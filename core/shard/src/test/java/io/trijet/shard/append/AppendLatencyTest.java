@@ -20,7 +20,7 @@ final class AppendLatencyTest {
     private final AppendLatency times = new AppendLatency(5);
 
     @Test
-    void times_are_counted_by_length_and_reported_once_their_minute_is_over() {
+    void latencies_are_bucketed_and_reported_when_their_minute_is_over() {
         for (long millis : new long[] {0, 1, 9, 10, 9_999, 10_000, 70_000}) times.add(millis * MILLI, 5);
         assertThat(times.lastMinute(MINUTE)).containsOnly(0);
         assertThat(times.lastMinute(5 + MINUTE)).containsExactly(1, 2, 1, 0, 0, 0, 0, 0, 0, 0, 0, 1, 2);
@@ -29,13 +29,13 @@ final class AppendLatencyTest {
     }
 
     @Test
-    void a_minute_in_which_nobody_looked_is_not_the_last_one() {
+    void latencies_older_than_the_last_minute_are_not_reported() {
         times.add(MILLI, 5);
         assertThat(times.lastMinute(5 + 2 * MINUTE)).containsOnly(0);
     }
 
     @Test
-    void the_bound_of_a_class_is_above_its_times_by_a_quarter_at_most() {
+    void a_bucket_bound_exceeds_its_latencies_by_at_most_a_quarter() {
         for (long micros = 4; micros < 100_000_000; micros += 1 + micros / 7) {
             var one = new AppendLatency(0);
             one.add(micros * 1_000, 0);
@@ -45,7 +45,7 @@ final class AppendLatencyTest {
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(ints = {1, 2, 3, 4, 5})
-    void histograms_count_what_a_list_of_samples_has(int seed) {
+    void the_histograms_match_a_reference_list_of_samples(int seed) {
         record Sample(long minute, long micros) {}
         var random = new Random(seed);
         var histograms = new AppendLatency(0);

@@ -44,7 +44,7 @@ class PendingAppendsTest {
     }
 
     @Test
-    void who_waits_too_long_is_notified_by_where_the_record_ends() {
+    void an_expired_append_gets_the_timeout_outcome_for_its_record_end() {
         add(100, 10);
         add(200, 20);
         add(300, 30);
@@ -72,7 +72,7 @@ class PendingAppendsTest {
     }
 
     @Test
-    void nothing_fits_behind_a_record_that_is_backed_up() {
+    void no_append_is_admitted_behind_a_stalled_record() {
         var stalled = new PendingAppends(100, 1_000, deadline -> deadline < 20, Tuning.STANDARD);
         assertThat(stalled.hasRoom(1)).isTrue();
         stalled.add(100, 10, 1, AppendListener.NOBODY);
@@ -103,7 +103,7 @@ class PendingAppendsTest {
     /// The ring starts with `seed` slots, and alternately fills and drains.
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(ints = {1, 2, 3, 4, 5})
-    void the_ring_reports_what_a_queue_does_while_it_grows_and_wraps(int seed) {
+    void the_ring_behaves_like_a_queue_while_it_grows_and_wraps(int seed) {
         record Append(long end, int size) {}
         var random = new Random(seed);
         var ring = new PendingAppends(10_000, 1_000_000, _ -> false, _ -> seed);

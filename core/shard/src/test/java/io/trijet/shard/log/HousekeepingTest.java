@@ -112,7 +112,7 @@ final class HousekeepingTest {
     }
 
     @Test
-    void nothing_is_deleted_while_a_feature_objects() {
+    void nothing_is_deleted_while_a_deletion_guard_objects() {
         shard.housekeeping.retention().deleteOnlyIf(_ -> false);
         shard.startHousekeeping();
         assertThat(startAfter(BEYOND_RETENTION)).isZero();
@@ -122,7 +122,7 @@ final class HousekeepingTest {
     }
 
     @Test
-    void the_start_that_a_feature_prepares_for_does_not_move_meanwhile() {
+    void the_log_start_proposed_to_a_deletion_guard_does_not_move_while_it_objects() {
         var asked = new TreeSet<Long>();
         shard.housekeeping.retention().deleteOnlyIf(position -> {
             asked.add(position);

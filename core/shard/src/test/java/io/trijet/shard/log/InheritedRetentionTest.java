@@ -111,7 +111,7 @@ final class InheritedRetentionTest {
     }
 
     @Test
-    void an_heir_is_kept_for_the_longest_retention_unless_it_has_its_own() {
+    void a_derived_topic_inherits_the_longest_retention_unless_it_has_its_own() {
         shard.retainHours("audit", 10);
         shard.retainHours(RETRIES, 1);
         outliveLog();

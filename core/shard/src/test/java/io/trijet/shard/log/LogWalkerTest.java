@@ -29,7 +29,7 @@ final class LogWalkerTest {
     /// Found by the simulator: a member that rebuilt its state read a record again that had rotted since it was
     /// indexed, and made state of it.
     @Test
-    void what_is_walked_again_may_have_rotted_since_and_is_checked() {
+    void a_second_walk_verifies_the_records_again() {
         var environment = machine.start();
         machine.lane("group").run(() -> {
             try {

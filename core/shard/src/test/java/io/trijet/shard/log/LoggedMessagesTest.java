@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 final class LoggedMessagesTest {
     @Test
-    void it_reports_the_entries_that_the_indexer_has_added() throws IOException {
+    void the_entries_read_from_the_log_equal_those_in_the_index() throws IOException {
         var shard = ShardFixture.single();
         shard.send("logs", 7);
         var queue = new QueueKey("logs", 0);

@@ -40,7 +40,7 @@ final class LostKeptIndexTest {
     }
 
     @Test
-    void its_messages_stay_until_a_later_one_has_expired() {
+    void messages_with_a_lost_index_stay_until_a_later_message_has_expired() {
         truncateFile(0);
         shard.send("audit", 2);
         shard.age(Duration.ofHours(6));

@@ -24,7 +24,7 @@ final class ReserveTimeTest {
     }
 
     @Test
-    void a_text_that_is_no_number_of_hours_gives_the_topic_no_time_of_its_own() {
+    void a_value_that_is_not_a_positive_number_of_hours_sets_no_retention() {
         for (var stored : List.of("soon", "", "3d", "1.5", "0", "-1", Long.toString(Long.MIN_VALUE)))
             assertThat(millisOf(stored)).as(stored).isZero();
     }

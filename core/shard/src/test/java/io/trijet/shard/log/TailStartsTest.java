@@ -59,7 +59,7 @@ final class TailStartsTest {
     }
 
     @Test
-    void no_replica_waits_for_topics_that_are_kept_already_or_not_at_all() {
+    void the_tail_cannot_keep_more_if_its_topics_are_already_kept_or_not_kept_at_all() {
         withLog((log, tail) -> {
             begin(log, 200, Map.of("audit", 120L, "short", TopicStarts.OF_THE_LOG, "new", 200L));
             assertThat(tail.mayKeepMore(200, new Indexed(0, 100, Map.of("audit", 100L, "short", 150L))))

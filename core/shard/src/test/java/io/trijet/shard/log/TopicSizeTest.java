@@ -15,13 +15,13 @@ final class TopicSizeTest {
     private final TopicSize size = new TopicSize(MAX);
 
     @Test
-    void a_topic_that_fits_begins_where_it_did() {
+    void a_topic_within_its_size_limit_keeps_its_start() {
         for (int i = 0; i < 1024; i++) size.add(i * 5000L, 1024);
         assertThat(size.start()).isEmpty();
     }
 
     @Test
-    void the_oldest_leave_and_nearly_all_that_may_stay_stays() {
+    void the_oldest_messages_expire_and_the_rest_nearly_fills_the_limit() {
         for (int i = 0; i < 100_000; i++) {
             size.add(i * 5000L, 1000);
             if (size.start().isEmpty()) continue;
@@ -32,7 +32,7 @@ final class TopicSizeTest {
     }
 
     @Test
-    void a_record_leaves_as_a_whole_and_the_youngest_stays() {
+    void records_expire_as_a_whole_and_the_newest_always_stays() {
         for (int i = 0; i < 10; i++) {
             for (int message = 0; message < 3; message++) size.add(i * 10_000_000L, (int) MAX);
             if (i > 0) assertThat(size.start()).hasValue(i * 10_000_000L);
@@ -40,7 +40,7 @@ final class TopicSizeTest {
     }
 
     @Test
-    void what_left_for_another_reason_makes_room() {
+    void messages_removed_for_another_reason_no_longer_count_towards_the_limit() {
         for (int i = 0; i < 1000; i++) size.add(i, 1024);
         size.removeBelow(500);
         for (int i = 1000; i < 1500; i++) size.add(i, 1024);
@@ -52,7 +52,7 @@ final class TopicSizeTest {
     /// Each record has two messages, and its index in `recordBytes` is its position.
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(ints = {1, 2, 3, 4, 5})
-    void the_newest_records_that_fit_stay_but_for_at_most_one_chunk(int seed) {
+    void the_kept_size_is_within_one_chunk_of_the_limit(int seed) {
         var random = new Random(seed);
         int maxBytes = 5_000 * seed;
         var limited = new TopicSize(maxBytes);

@@ -9,7 +9,7 @@ class PendingRequestLimitTest {
     private final PendingRequestLimit room = new PendingRequestLimit("parked", 2, 100);
 
     @Test
-    void holds_as_many_and_as_much_as_its_limits_say() {
+    void pending_requests_are_limited_in_count_and_in_bytes() {
         assertThat(room.tryAcquire(50)).isTrue();
         assertThat(room.tryAcquire(51)).isFalse();
         assertThat(room.tryAcquire(50)).isTrue();
@@ -22,13 +22,13 @@ class PendingRequestLimitTest {
     }
 
     @Test
-    void one_alone_always_fits() {
+    void a_single_oversized_request_is_admitted() {
         assertThat(room.tryAcquire(1_000)).isTrue();
         assertThat(room.tryAcquire(1)).isFalse();
     }
 
     @Test
-    void names_its_limits() {
+    void the_rejection_names_both_limits() {
         assertThat(room.rejection()).contains("max-parked = 2", "max-parked-bytes = 100");
     }
 }

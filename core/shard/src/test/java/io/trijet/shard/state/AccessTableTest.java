@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 final class AccessTableTest {
     @Test
-    void it_has_a_super_user_until_the_last_is_demoted_or_deleted() {
+    void the_table_has_a_super_user_until_the_last_is_demoted_or_deleted() {
         var table = AccessTable.EMPTY.with(user("ann", false));
         assertThat(table.hasSuperUser()).isFalse();
 

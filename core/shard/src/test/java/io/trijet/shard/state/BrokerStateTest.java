@@ -98,7 +98,7 @@ class BrokerStateTest {
 
     @ParameterizedTest
     @MethodSource("every_change")
-    void a_change_survives_its_bytes(StateChange change) {
+    void every_state_change_survives_encoding(StateChange change) {
         var bytes = StateChangeCodec.encode(change);
 
         assertThat(StateChangeCodec.decode(MemorySegment.ofArray(bytes))).isEqualTo(change);
@@ -106,7 +106,7 @@ class BrokerStateTest {
 
     @ParameterizedTest
     @MethodSource("every_change")
-    void no_prefix_of_a_change_is_a_change(StateChange change) {
+    void a_truncated_state_change_is_rejected(StateChange change) {
         var bytes = StateChangeCodec.encode(change);
         for (int length = 0; length < bytes.length; length += Math.max(1, bytes.length / 50)) {
             var prefix = MemorySegment.ofArray(bytes).asSlice(0, length);
@@ -156,7 +156,7 @@ class BrokerStateTest {
 
     /// Members of the first release read and write these bytes.
     @Test
-    void a_checkpoint_has_the_bytes_that_it_always_had() {
+    void the_checkpoint_format_is_unchanged() {
         assertThat(HexFormat.of().formatHex(bytesOf(busyState(), Integer.MAX_VALUE)))
                 .isEqualTo(FORMAT_2.replace("\n", ""));
     }
@@ -175,7 +175,7 @@ class BrokerStateTest {
     }
 
     @Test
-    void a_checkpoint_holds_what_was_popped() {
+    void a_checkpoint_holds_the_popped_deliveries() {
         var popped = List.of(
                 new GroupDelivery("g", QUEUE, new Delivery(7, 0b101, 2, 1000, 61_000, "")),
                 new GroupDelivery("h", new QueueKey("U", 0), new Delivery(0, 1, 1, 5, 6, "attempt")));
@@ -253,7 +253,7 @@ class BrokerStateTest {
     }
 
     @Test
-    void a_deleted_topic_takes_offsets_resets_and_locks_of_its_queues_along() {
+    void deleting_a_topic_removes_the_offsets_resets_and_locks_of_its_queues() {
         var state = busyState();
 
         state = state.after(new StateChange.TopicsDeleted(List.of("T")));
@@ -290,7 +290,7 @@ class BrokerStateTest {
     }
 
     @Test
-    void a_cluster_that_was_restored_does_not_take_the_nodes_of_the_one_before() {
+    void a_restored_cluster_ignores_the_node_list_of_the_original_cluster() {
         var state = new BrokerState().after(new StateChange.NodesListed("before", NODES));
         var restored =
                 StateSnapshot.restore(MemorySegment.ofArray(bytesOf(state, 1))).state();

@@ -17,7 +17,7 @@ final class NestedMapTest {
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(ints = {1, 2, 3, 4, 5})
-    void it_holds_what_a_flat_set_holds_and_its_size_depends_on_the_content_alone(int seed) {
+    void a_nested_map_behaves_like_a_flat_map_and_its_size_depends_only_on_its_content(int seed) {
         var random = new Random(seed);
         var map = EMPTY;
         var model = new TreeSet<>(

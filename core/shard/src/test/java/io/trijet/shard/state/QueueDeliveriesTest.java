@@ -15,7 +15,7 @@ final class QueueDeliveriesTest {
     private record Popped(int attempt, long dueMillis) {}
 
     @Test
-    void random_pops_and_acknowledgements_leave_what_a_map_of_messages_has() {
+    void random_pops_and_acknowledgements_match_a_reference_map() {
         for (int seed = 0; seed < 200; seed++) {
             var random = new Random(seed);
             var deliveries = QueueDeliveries.NONE;

@@ -23,7 +23,7 @@ class SharedCatalogTest {
     }
 
     @Test
-    void each_change_is_reported_once_and_that_all_is_known_too() {
+    void listeners_are_notified_once_for_each_catalog_change() {
         catalog.publish(with("A"), 100, false);
         catalog.publish(with("A"), 120, false);
         assertThat(catalog.isKnown()).isFalse();
@@ -35,14 +35,14 @@ class SharedCatalogTest {
     }
 
     @Test
-    void it_is_notified_that_there_is_no_topic() {
+    void listeners_are_notified_of_an_empty_catalog() {
         catalog.publish(Catalog.EMPTY, 100, true);
 
         assertThat(reported).containsExactly(0);
     }
 
     @Test
-    void nothing_older_is_shown_again_while_a_state_is_rebuilt() {
+    void an_older_catalog_is_published_only_after_a_truncation() {
         catalog.publish(with("A"), 100, true);
 
         catalog.publish(Catalog.EMPTY, 50, false);
@@ -54,7 +54,7 @@ class SharedCatalogTest {
     }
 
     @Test
-    void after_a_cut_an_equal_count_of_changes_does_not_hide_other_content() {
+    void a_different_catalog_at_the_same_position_is_published_after_a_truncation() {
         catalog.publish(with("A"), 100, true);
         catalog.truncated(0);
 

@@ -32,7 +32,7 @@ class StateHistoryTest {
     }
 
     @Test
-    void of_many_unsafe_changes_progress_is_read_again_and_the_catalog_is_safe_at_once() {
+    void with_many_uncommitted_changes_the_catalog_is_safe_at_once_and_offsets_are_replayed() {
         for (int end = 1; end <= 10_000; end++) history.apply(end, end == 5_000 ? topic("A") : commit(end), 50);
 
         history.safe(6_000);
@@ -99,7 +99,7 @@ class StateHistoryTest {
     }
 
     @Test
-    void what_is_not_safe_is_taken_back() {
+    void a_rewind_discards_the_uncommitted_changes() {
         history.safe(100);
         history.apply(100, topic("A"), 50);
         history.apply(200, topic("B"), 50);
@@ -113,7 +113,7 @@ class StateHistoryTest {
     }
 
     @Test
-    void it_begins_again_with_the_state_of_another_position() {
+    void a_restart_replaces_the_history_with_the_given_state_and_position() {
         history.apply(100, topic("A"), 50);
 
         history.restart(50, new BrokerState().after(topic("B")));
@@ -125,7 +125,7 @@ class StateHistoryTest {
     /// The record at index `i` of the log ends at `i + 1`, and adds one topic or one offset.
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(ints = {1, 2, 3, 4, 5})
-    void both_states_have_exactly_their_records_whichever_versions_were_skipped(int seed) {
+    void the_safe_and_latest_states_match_the_log_whichever_versions_were_skipped(int seed) {
         var random = new Random(seed);
         var small = new StateHistory(_ -> 1 + (seed - 1) * 2_000);
         var log = new ArrayList<StateChange>();

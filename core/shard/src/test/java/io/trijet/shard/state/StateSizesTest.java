@@ -35,7 +35,7 @@ final class StateSizesTest {
 
     /// A checkpoint builds the same state by additions alone, in another order.
     @Test
-    void the_size_after_any_changes_is_that_of_the_same_state_built_anew() {
+    void the_incrementally_tracked_size_equals_the_size_computed_from_scratch() {
         for (int seed = 0; seed < 20; seed++) {
             var random = new Random(seed);
             var state = new BrokerState();
@@ -96,7 +96,7 @@ final class StateSizesTest {
     }
 
     @Test
-    void a_pop_reserves_what_its_messages_take_once_each_has_its_own_invisible_time() {
+    void a_pop_reserves_memory_for_a_separate_invisible_time_for_each_message() {
         var popped = new BrokerState().after(invisible(0, -1));
         var failed = popped;
         for (int offset = 0; offset < Delivery.MAX; offset++) failed = failed.after(invisible(offset, 1));
@@ -134,7 +134,7 @@ final class StateSizesTest {
     /// Names have 30 characters, and a group has eight queues in each of eight topics.
     @Test
     @Tag("long")
-    void the_figures_are_those_of_a_real_heap() {
+    void the_size_estimates_match_the_measured_heap() {
         measure("topic", i -> new StateChange.TopicsPut(List.of(TopicConfig.of(name(i), 8, 6))));
         measure(
                 "typed topic",

@@ -21,7 +21,7 @@ final class DayTotalsTest {
     }
 
     @Test
-    void each_midnight_the_totals_are_kept() {
+    void the_totals_are_recorded_at_each_midnight() {
         totals.in(10);
         pass(DAY - 1);
         assertThat(totals.today()).isEqualTo(new Totals(0, 0));

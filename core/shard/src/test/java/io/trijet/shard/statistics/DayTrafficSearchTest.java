@@ -27,7 +27,7 @@ final class DayTrafficSearchTest {
     }
 
     @Test
-    void the_greatest_come_first_and_a_consumer_groups_topics_count_together() {
+    void rows_are_sorted_by_bytes_and_a_groups_topics_are_summed() {
         statistics.put("small", 9, 90);
         statistics.put("big", 1, 500);
         statistics.put("%RETRY%readers", 1, 5000);
@@ -44,14 +44,14 @@ final class DayTrafficSearchTest {
     }
 
     @Test
-    void what_is_older_than_a_day_does_not_count() {
+    void traffic_older_than_a_day_is_not_counted() {
         statistics.put("old", 1, 1);
         world.runFor(25 * HOUR);
         assertThat(found().topics()).isEmpty();
     }
 
     @Test
-    void a_thousand_of_each_are_reported() {
+    void only_the_largest_thousand_topics_are_reported() {
         for (int i = 0; i <= DayTrafficSearch.MAX; i++) statistics.put("t" + i, 1, i + 1);
         assertThat(found().topics())
                 .hasSize(DayTrafficSearch.MAX)

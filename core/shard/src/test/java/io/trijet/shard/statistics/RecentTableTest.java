@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class RecentTableTest {
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(ints = {1, 2, 3, 4, 5})
-    void it_holds_the_most_recently_used_entries_and_counts_their_memory(int seed) {
+    void the_table_holds_the_most_recently_used_entries_and_counts_their_memory(int seed) {
         var random = new Random(seed);
         int max = seed * seed;
         var memory = new TrafficMemory(MemoryBudget.standard(), () -> 1);

@@ -30,7 +30,7 @@ final class RollingCountsTest {
     }
 
     @Test
-    void a_count_that_comes_with_an_older_time_belongs_to_now() {
+    void a_count_with_an_older_timestamp_is_added_to_the_current_sample() {
         var young = new RollingCounts(5);
         young.add(5, 1, 1, 0);
         assertThat(young.sums(Window.MINUTE, 6, 0).messages()).isEqualTo(1);
@@ -50,7 +50,7 @@ final class RollingCountsTest {
     }
 
     @Test
-    void sums_are_those_of_the_beats_in_the_window() {
+    void window_sums_match_a_reference_over_random_traffic() {
         var random = new Random(7);
         var last = new ArrayDeque<long[]>();
         int beat = 0;
@@ -73,7 +73,7 @@ final class RollingCountsTest {
     }
 
     @Test
-    void those_that_are_idle_longest_are_forgotten_first() {
+    void the_longest_idle_keys_are_evicted_first() {
         var recent = new RecentCounts<Integer>(100, new TrafficMemory(MemoryBudget.standard(), () -> 1), _ -> 0);
         for (int key = 0; key < 100; key++) recent.of(key, 0).add(0, 1, 1, 0);
         recent.of(0, 1).add(1, 1, 1, 0);

@@ -16,12 +16,12 @@ final class SampledTotalTest {
     private final SampledTotal total = new SampledTotal();
 
     @Test
-    void nothing_yet_is_no_rate() {
+    void the_rates_are_zero_before_the_first_sample() {
         assertThat(total.perSecond()).isEqualTo("0.0 0.0 0.0");
     }
 
     @Test
-    void rates_are_those_of_the_time_there_was() {
+    void early_rates_average_only_the_elapsed_seconds() {
         for (int second = 0; second < 5; second++) {
             total.add(10);
             total.sample();
@@ -31,7 +31,7 @@ final class SampledTotalTest {
     }
 
     @Test
-    void each_rate_looks_back_its_own_time_also_after_the_ring_went_round() {
+    void each_rate_covers_its_own_window_also_after_the_ring_has_wrapped() {
         for (int second = 0; second < 2_000; second++) {
             total.add(second < 1_400 ? 0 : second < 1_940 ? 1 : second < 1_990 ? 4 : 16);
             total.sample();

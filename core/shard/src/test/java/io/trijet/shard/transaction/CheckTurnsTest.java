@@ -26,7 +26,7 @@ final class CheckTurnsTest {
     }
 
     @Test
-    void a_producer_that_arrives_is_asked_before_any_is_asked_again() {
+    void a_new_producer_gets_a_check_before_any_other_gets_a_second_one() {
         assertThat(take(6, () -> turns.next(producers, OptionalLong.empty(), true, 2)))
                 .containsExactly(3L, 4L, 2L, 1L, 2L, 3L);
         producers.add(9L);
@@ -44,7 +44,7 @@ final class CheckTurnsTest {
     }
 
     @Test
-    void a_new_leader_owes_everybody_a_check() {
+    void a_new_leader_owes_every_producer_a_check() {
         assertThat(take(9, () -> turns.owed(producers, OptionalLong.of(2), 0))).containsExactly(2L, 1L, 3L, 4L);
     }
 }

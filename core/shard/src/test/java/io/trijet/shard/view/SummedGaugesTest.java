@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class SummedGaugesTest {
     @Test
-    void a_node_shows_the_sum_of_its_groups() {
+    void a_node_gauge_is_the_sum_over_its_shards() {
         var meter = new RecordingMeter();
         var gauges = new SummedGauges(meter);
 
@@ -25,7 +25,7 @@ class SummedGaugesTest {
     }
 
     @Test
-    void a_lane_that_is_overtaken_leaves_the_newer_sum() {
+    void a_concurrent_update_does_not_leave_a_stale_sum() {
         var shown = new RecordingMeter();
         var inBetween = new ArrayDeque<Runnable>();
         var gauges = new SummedGauges(new Meter() {
@@ -49,7 +49,7 @@ class SummedGaugesTest {
     }
 
     @Test
-    void a_whole_log_does_not_hide_the_damage_of_another() {
+    void an_intact_shard_does_not_reset_the_damage_gauge_of_another() {
         var meter = new RecordingMeter();
         var gauges = new SummedGauges(meter);
 

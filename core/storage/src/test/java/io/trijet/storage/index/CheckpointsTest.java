@@ -83,7 +83,7 @@ final class CheckpointsTest {
     }
 
     @Test
-    void a_checkpoint_that_finds_no_room_is_put_off_and_the_one_before_still_counts() throws IOException {
+    void a_checkpoint_is_deferred_on_a_full_disk_and_the_previous_one_stays_valid() throws IOException {
         var checkpoints = open();
         assertThat(save(checkpoints, 10)).isTrue();
         settle();
@@ -102,7 +102,7 @@ final class CheckpointsTest {
     }
 
     @Test
-    void the_youngest_checkpoint_is_found_again_and_two_are_kept() throws IOException {
+    void the_newest_checkpoint_is_loaded_after_a_restart_and_two_are_kept() throws IOException {
         var checkpoints = open();
         assertThat(checkpoints.latest()).isEmpty();
         for (int position = 10; position <= 50; position += 10) {
@@ -136,7 +136,7 @@ final class CheckpointsTest {
     }
 
     @Test
-    void one_at_a_time_is_written() throws IOException {
+    void only_one_checkpoint_is_written_at_a_time() throws IOException {
         var checkpoints = open();
         assertThat(save(checkpoints, 10)).isTrue();
         assertThat(save(checkpoints, 20)).isFalse();
@@ -146,7 +146,7 @@ final class CheckpointsTest {
     }
 
     @Test
-    void a_power_cut_while_one_is_written_leaves_the_one_before() throws IOException {
+    void a_power_cut_during_a_checkpoint_leaves_the_old_or_the_new_one() throws IOException {
         int ignored = 0;
         for (int seed = 0; seed < 100; seed++) {
             var ownWorld = new World(seed);
@@ -168,7 +168,7 @@ final class CheckpointsTest {
     }
 
     @Test
-    void one_that_rotted_is_ignored_and_the_one_before_is_used() throws IOException {
+    void a_corrupt_checkpoint_is_ignored_in_favour_of_the_previous_one() throws IOException {
         var checkpoints = open();
         save(checkpoints, 10);
         settle();
@@ -183,7 +183,7 @@ final class CheckpointsTest {
     }
 
     @Test
-    void checkpoints_above_a_cut_are_deleted_also_one_that_is_being_written() throws IOException {
+    void a_truncation_deletes_later_checkpoints_including_one_being_written() throws IOException {
         var checkpoints = open();
         save(checkpoints, 10);
         settle();
@@ -200,7 +200,7 @@ final class CheckpointsTest {
     }
 
     @Test
-    void the_checkpoint_of_a_log_begun_anew_is_the_only_one_and_durable_at_once() throws IOException {
+    void a_checkpoint_that_replaces_all_others_is_durable_at_once() throws IOException {
         var checkpoints = open();
         save(checkpoints, 10);
         settle();
@@ -264,7 +264,7 @@ final class CheckpointsTest {
     }
 
     @Test
-    void a_cut_spares_a_checkpoint_at_its_position_and_those_above_no_longer_release_the_log() throws IOException {
+    void a_truncation_keeps_a_checkpoint_at_its_position_and_durably_deletes_those_above() throws IOException {
         var checkpoints = open();
         save(checkpoints, 10);
         checkpoints.truncateAfter(10);
@@ -279,7 +279,7 @@ final class CheckpointsTest {
     }
 
     @Test
-    void a_snapshot_is_on_the_medium_when_it_has_replaced_the_checkpoints() throws IOException {
+    void a_snapshot_is_on_disk_once_it_has_replaced_the_checkpoints() throws IOException {
         var checkpoints = open();
         save(checkpoints, 10);
         settle();

@@ -78,7 +78,7 @@ final class ConsumeQueuesTest {
     }
 
     @Test
-    void the_ranges_of_a_moment_stay_as_they_were() throws IOException {
+    void a_snapshot_of_the_queue_ranges_is_not_affected_by_later_changes() throws IOException {
         var queues = open();
         feed(queues, 5);
         var before = queues.ranges();
@@ -91,7 +91,7 @@ final class ConsumeQueuesTest {
     }
 
     @Test
-    void what_was_fed_is_found_in_memory_and_in_runs() throws IOException {
+    void indexed_entries_are_found_in_memory_and_in_runs() throws IOException {
         var queues = open();
         for (int until = 0; until < 57; until++) {
             feed(queues, until);
@@ -105,7 +105,7 @@ final class ConsumeQueuesTest {
 
     /// More than a block of memory holds for one queue, and more than a piece of a file.
     @Test
-    void large_runs_hold_what_was_fed_also_when_they_are_cut() throws IOException {
+    void large_runs_keep_their_entries_through_a_truncation_and_a_restart() throws IOException {
         var large = new IndexConfig(12_000, 1 << 30);
         var queues = ConsumeQueues.open(context(), large, IndexMemory.standalone(), failures::add);
         feed(queues, 30_000);
@@ -121,7 +121,7 @@ final class ConsumeQueuesTest {
     }
 
     @Test
-    void after_a_process_died_feeding_again_gives_the_same_index() throws IOException {
+    void reindexing_after_a_crash_gives_the_same_index() throws IOException {
         var queues = open();
         feed(queues, 57);
         node.kill();
@@ -139,7 +139,7 @@ final class ConsumeQueuesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {15, 25, 57})
-    void a_power_cut_takes_whole_runs_and_the_rest_is_fed_again(int until) throws IOException {
+    void a_power_cut_keeps_durable_runs_and_the_rest_can_be_reindexed(int until) throws IOException {
         for (int seed = 0; seed < 200; seed++) {
             var each = nodeOf(seed);
             var queues = open(each);
@@ -190,7 +190,7 @@ final class ConsumeQueuesTest {
     }
 
     @Test
-    void a_power_cut_while_all_is_cut_back_leaves_no_younger_run_without_the_oldest() throws IOException {
+    void a_power_cut_during_a_truncation_of_all_runs_leaves_no_gap_in_the_index() throws IOException {
         for (int seed = 0; seed < 400; seed++) {
             var each = nodeOf(seed);
             var queues = open(each);
@@ -204,7 +204,7 @@ final class ConsumeQueuesTest {
     }
 
     @Test
-    void a_power_cut_while_rotten_runs_are_dropped_leaves_no_younger_run_without_the_oldest() throws IOException {
+    void a_power_cut_while_corrupt_runs_are_dropped_leaves_no_gap_in_the_index() throws IOException {
         for (int seed = 0; seed < 400; seed++) {
             var each = nodeOf(seed);
             feed(open(each), 35);
@@ -219,7 +219,7 @@ final class ConsumeQueuesTest {
     }
 
     @Test
-    void a_run_that_became_shorter_at_rest_is_dropped_with_what_follows_and_fed_again() throws IOException {
+    void a_truncated_run_file_is_dropped_with_all_later_runs_and_reindexed() throws IOException {
         feed(open(), 75);
         node.kill();
         node.start();
@@ -233,7 +233,7 @@ final class ConsumeQueuesTest {
     }
 
     @Test
-    void a_file_of_another_program_drops_no_run() throws IOException {
+    void a_foreign_file_in_the_index_directory_is_ignored() throws IOException {
         feed(open(), 57);
         node.kill();
         node.start();
@@ -244,7 +244,7 @@ final class ConsumeQueuesTest {
     }
 
     @Test
-    void a_damaged_run_and_what_follows_is_dropped_and_fed_again() throws IOException {
+    void a_damaged_run_is_dropped_with_all_later_runs_and_reindexed() throws IOException {
         var queues = open();
         feed(queues, 57);
         node.kill();
@@ -258,7 +258,7 @@ final class ConsumeQueuesTest {
     }
 
     @Test
-    void rotten_entries_are_never_served() throws IOException {
+    void reading_a_corrupt_entry_fails_and_names_the_run() throws IOException {
         var queues = open();
         feed(queues, 57);
         node.kill();
@@ -273,7 +273,7 @@ final class ConsumeQueuesTest {
     /// Found by the simulator: a node whose index had rotted ended at each start, until somebody deleted it.
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
-    void a_run_that_was_found_rotten_is_fed_again_after_the_next_start(int run) throws IOException {
+    void a_run_that_was_found_corrupt_is_reindexed_after_the_next_start(int run) throws IOException {
         var queues = open();
         feed(queues, 257);
         long begin = run * 1_000L;
@@ -295,7 +295,7 @@ final class ConsumeQueuesTest {
     /// A run is in the making at the last numbers.
     @ParameterizedTest
     @ValueSource(ints = {50, 51, 57})
-    void a_queue_is_cut_back_anywhere_and_goes_on(int fed) throws IOException {
+    void a_queue_can_be_truncated_at_any_position_and_appended_to_again(int fed) throws IOException {
         for (int cut = 0; cut <= fed; cut++) {
             var each = new SimulatedNode(world, new SimulatedNetwork(world), new NodeId("m" + fed + "-" + cut));
             each.start();
@@ -319,7 +319,7 @@ final class ConsumeQueuesTest {
     }
 
     @Test
-    void what_retention_deleted_is_gone_and_offsets_are_never_reused() throws IOException {
+    void retention_removes_old_entries_and_offsets_are_never_reused() throws IOException {
         for (int start = 0; start <= 57; start += 3) {
             var each = new SimulatedNode(world, new SimulatedNetwork(world), new NodeId("r" + start));
             each.start();
@@ -356,7 +356,7 @@ final class ConsumeQueuesTest {
     }
 
     @Test
-    void an_index_begun_anew_continues_the_offsets_it_was_given() throws IOException {
+    void a_reset_index_continues_from_the_given_offsets() throws IOException {
         var queues = open();
         feed(queues, 57);
         var offsets = new TreeMap<QueueKey, Long>();
@@ -410,7 +410,7 @@ final class ConsumeQueuesTest {
     }
 
     @Test
-    void runs_that_wait_for_their_fsync_are_few() throws IOException {
+    void the_number_of_runs_that_wait_for_an_fsync_is_bounded() throws IOException {
         node.disk().fsyncTakes(1_000_000_000, 1_000_000_001);
         var queues = open();
         feed(queues, 105);
@@ -426,7 +426,7 @@ final class ConsumeQueuesTest {
     }
 
     @Test
-    void a_queue_whose_unwritten_entries_are_all_hidden_begins_at_any_offset() throws IOException {
+    void a_deleted_queue_with_only_buffered_entries_can_restart_at_any_offset() throws IOException {
         var queues = open();
         feed(queues, 1);
         queues.starts().topicDeleted(key(0).topic(), 100);

@@ -66,7 +66,7 @@ final class DeletedQueuesTest {
     }
 
     @Test
-    void topics_that_are_made_and_deleted_for_ever_take_no_more_and_no_more_room() throws IOException {
+    void creating_and_deleting_topics_repeatedly_takes_bounded_memory() throws IOException {
         var queues = open();
         int max = 0;
         for (int round = 0; round < 3_000; round++) {
@@ -123,7 +123,7 @@ final class DeletedQueuesTest {
     }
 
     @Test
-    void a_topic_that_comes_back_begins_above_all_that_it_ever_had() throws IOException {
+    void a_recreated_topic_starts_above_all_of_its_former_offsets() throws IOException {
         var queues = open();
         for (int i = 0; i < 7; i++) send(queues, "T");
         delete(queues, "T");
@@ -148,7 +148,7 @@ final class DeletedQueuesTest {
     }
 
     @Test
-    void a_topic_that_was_made_again_and_is_used_keeps_its_queues() throws IOException {
+    void a_recreated_topic_that_is_in_use_keeps_its_queues() throws IOException {
         var queues = open();
         send(queues, "T");
         delete(queues, "T");
@@ -184,7 +184,7 @@ final class DeletedQueuesTest {
     }
 
     @Test
-    void a_replica_that_begins_anew_knows_where_forgotten_queues_ended() throws IOException {
+    void a_reset_replica_knows_the_end_offsets_of_forgotten_queues() throws IOException {
         var queues = open();
         for (int i = 0; i < 5; i++) send(queues, "T");
         delete(queues, "T");
@@ -237,7 +237,7 @@ final class DeletedQueuesTest {
     }
 
     @Test
-    void a_leader_may_forget_a_queue_first() throws IOException {
+    void a_follower_accepts_an_offset_jump_in_a_queue_that_the_leader_forgot_first() throws IOException {
         var queues = open();
         var key = new QueueKey("T", 0);
         for (int i = 0; i < 5; i++) send(queues, "T");
@@ -272,7 +272,7 @@ final class DeletedQueuesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 7, 40})
-    void a_topic_that_is_made_again_is_empty(int messages) throws IOException {
+    void a_recreated_topic_is_empty(int messages) throws IOException {
         var queues = open();
         for (int i = 0; i < messages; i++) send(queues, "T");
         assertThat(queues.isWhole(new QueueKey("T", 0))).isTrue();
@@ -291,7 +291,7 @@ final class DeletedQueuesTest {
     }
 
     @Test
-    void a_log_that_is_cut_before_a_deletion_has_the_topic_again() throws IOException {
+    void truncating_the_log_before_a_deletion_restores_the_topic() throws IOException {
         var queues = open();
         for (int i = 0; i < 30; i++) send(queues, "T");
         delete(queues, "T");
@@ -312,7 +312,7 @@ final class DeletedQueuesTest {
 
     /// A replica is given a checkpoint, and finds messages from before it in its log.
     @Test
-    void what_is_fed_again_is_hidden_again() throws IOException {
+    void reindexing_a_deletion_hides_the_same_messages_again() throws IOException {
         var first = open();
         for (int i = 0; i < 10; i++) send(first, "T");
         delete(first, "T");

@@ -20,7 +20,7 @@ final class EntryCacheTest {
     /// Runs share sequence numbers, as a merged run does with one that it replaces.
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(ints = {1, 2, 3, 4, 5})
-    void it_returns_the_bytes_of_the_file_and_stays_within_a_changing_limit(int seed) throws IOException {
+    void the_cache_returns_the_bytes_of_the_file_and_stays_within_a_changing_limit(int seed) throws IOException {
         var random = new Random(seed);
         var disk = new SimulatedDisk(new World(seed));
         var maxBytes = new AtomicLong();

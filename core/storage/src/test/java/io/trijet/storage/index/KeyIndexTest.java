@@ -68,7 +68,7 @@ final class KeyIndexTest {
     }
 
     @Test
-    void a_run_that_became_shorter_at_rest_is_dropped_with_what_follows_and_fed_again() throws IOException {
+    void a_truncated_run_file_is_dropped_with_all_later_runs_and_reindexed() throws IOException {
         feed(open(), 75);
         node.kill();
         node.start();
@@ -82,7 +82,7 @@ final class KeyIndexTest {
     }
 
     @Test
-    void every_place_of_a_key_is_found_youngest_first() throws IOException {
+    void all_occurrences_of_a_key_are_found_newest_first() throws IOException {
         var keys = open();
         feed(keys, 57);
         assertHolds(keys, 57);
@@ -91,7 +91,7 @@ final class KeyIndexTest {
     }
 
     @Test
-    void a_question_is_bounded_in_time_and_number() throws IOException {
+    void a_query_is_bounded_by_its_time_range_and_count() throws IOException {
         var keys = open();
         feed(keys, 57);
         assertThat(records(keys, "topic#0", 100, 1007, 1028)).containsExactly(2800L, 2100L, 1400L, 700L);
@@ -100,7 +100,7 @@ final class KeyIndexTest {
     }
 
     @Test
-    void after_a_crash_feeding_again_gives_the_same_index() throws IOException {
+    void reindexing_after_a_crash_gives_the_same_index() throws IOException {
         var keys = open();
         feed(keys, 57);
         node.cutPower();
@@ -120,7 +120,7 @@ final class KeyIndexTest {
     /// A run is in the making at the last numbers.
     @ParameterizedTest
     @ValueSource(ints = {50, 52, 59})
-    void the_index_is_cut_back_anywhere_and_goes_on(int fed) throws IOException {
+    void the_index_can_be_truncated_at_any_position_and_appended_to_again(int fed) throws IOException {
         for (int cut = 0; cut <= fed; cut++) {
             var keys = open();
             feed(keys, fed);
@@ -135,7 +135,7 @@ final class KeyIndexTest {
 
     /// More than a block of memory holds, and more than a piece of a file.
     @Test
-    void large_runs_hold_every_key_also_when_they_are_cut() throws IOException {
+    void large_runs_keep_every_key_through_a_truncation_and_a_restart() throws IOException {
         var large = new IndexConfig(12_000, 1 << 30);
         var keys = open(large);
         feed(keys, 30_000);
@@ -151,7 +151,7 @@ final class KeyIndexTest {
     }
 
     @Test
-    void what_retention_deleted_is_not_found() throws IOException {
+    void keys_deleted_by_retention_are_not_found() throws IOException {
         var keys = open();
         feed(keys, 57);
         world.runFor(1_000_000_000);
@@ -162,7 +162,7 @@ final class KeyIndexTest {
     }
 
     @Test
-    void an_index_begun_anew_is_empty() throws IOException {
+    void a_reset_index_is_empty() throws IOException {
         var keys = open();
         feed(keys, 57);
         keys.resetTo(9000);
@@ -188,7 +188,7 @@ final class KeyIndexTest {
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(ints = {1, 2, 3, 4, 5})
-    void queries_find_what_a_list_has_through_merges_truncations_deletions_and_power_cuts(int seed) throws IOException {
+    void queries_match_a_reference_through_merges_truncations_deletions_and_power_cuts(int seed) throws IOException {
         var random = new Random(seed);
         var log = new ArrayList<String>();
         int start = 0;

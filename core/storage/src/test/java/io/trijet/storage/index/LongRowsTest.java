@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class LongRowsTest {
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(ints = {1, 2, 3, 4, 5})
-    void rows_that_share_a_pool_hold_what_lists_hold_and_return_all_memory(int seed) {
+    void rows_that_share_a_pool_behave_like_lists_and_return_all_memory(int seed) {
         var random = new Random(seed);
         var pool = new RowBlocks(3 + seed % 2, _ -> seed);
         var all = List.of(new LongRows(pool), new LongRows(pool));

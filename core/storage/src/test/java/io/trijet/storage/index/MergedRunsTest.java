@@ -59,7 +59,7 @@ final class MergedRunsTest {
     }
 
     @Test
-    void however_much_is_fed_the_files_stay_few_and_hold_all_of_it() throws IOException {
+    void merging_keeps_the_file_count_low_and_loses_no_entry() throws IOException {
         var queues = queues();
         var keys = keys();
         for (int until = 100; until <= 3_000; until += 100) {
@@ -131,7 +131,7 @@ final class MergedRunsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void a_process_that_dies_at_any_moment_of_it_loses_nothing(boolean isPowerCut) throws IOException {
+    void a_crash_at_any_point_of_a_merge_loses_no_entry(boolean isPowerCut) throws IOException {
         long calls = 0;
         for (long call = 0; call <= calls; call++) {
             var test = new MergedRunsTest();
@@ -185,7 +185,7 @@ final class MergedRunsTest {
     }
 
     @Test
-    void a_merged_index_is_cut_and_deleted_from_anywhere_and_goes_on() throws IOException {
+    void a_merged_index_can_be_truncated_and_expired_at_any_position() throws IOException {
         for (int cut = 0; cut <= 200; cut += 7) {
             var test = new MergedRunsTest();
             var queues = test.queues();
@@ -213,7 +213,7 @@ final class MergedRunsTest {
     }
 
     @Test
-    void a_damaged_file_is_left_as_it_is_and_whoever_asks_for_it_learns_so() throws IOException {
+    void a_damaged_run_is_not_merged_and_reading_it_fails() throws IOException {
         var queues = queues();
         ConsumeQueuesTest.feed(queues, 110);
         settle();
@@ -233,7 +233,7 @@ final class MergedRunsTest {
     }
 
     @Test
-    void a_file_of_keys_that_cannot_be_read_is_left_as_it_is() throws IOException {
+    void an_unreadable_key_run_is_left_out_of_merges() throws IOException {
         var keys = keys();
         KeyIndexTest.feed(keys, 110);
         settle();
@@ -247,7 +247,7 @@ final class MergedRunsTest {
 
     /// As many files as four thousand million messages make, each with a key.
     @Test
-    void the_rule_keeps_hundreds_of_files_and_writes_nothing_again_often() {
+    void the_merge_rule_bounds_the_file_count_and_the_write_amplification() {
         long run = 131_072 * 33L;
         var sizes = new ArrayList<Long>();
         long written = 0;

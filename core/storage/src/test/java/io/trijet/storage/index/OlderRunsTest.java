@@ -85,7 +85,7 @@ final class OlderRunsTest {
     }
 
     @Test
-    void they_hold_what_they_held_and_are_merged_with_younger_ones() throws IOException {
+    void runs_of_the_older_format_are_readable_and_merge_with_new_ones() throws IOException {
         var queues = ConsumeQueues.open(context(), TINY, IndexMemory.standalone(), failures::add);
         var keys = KeyIndex.open(context(), TINY, IndexMemory.standalone(), failures::add);
         assertThat(node.meter().count(StorageMetric.INDEX_RUNS_DROPPED)).isZero();
@@ -102,7 +102,7 @@ final class OlderRunsTest {
     }
 
     @Test
-    void damage_in_them_is_found_when_they_are_read() throws IOException {
+    void damaged_runs_of_the_older_format_are_dropped_at_startup() throws IOException {
         directory("queues").rot(RunFile.name(0), directory("queues").bytes(RunFile.name(0)).length - 10, 3);
         node.kill();
         node.start();

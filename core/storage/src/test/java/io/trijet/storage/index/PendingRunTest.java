@@ -30,7 +30,7 @@ final class PendingRunTest {
 
     /// So that no request waits for a whole run.
     @Test
-    void a_run_is_written_in_steps_while_more_comes() throws IOException {
+    void a_run_is_written_in_steps_while_more_entries_arrive() throws IOException {
         var queues = open();
         var directory = node.disk().directory("queues");
         ConsumeQueuesTest.feed(queues, 12_000);
@@ -41,7 +41,7 @@ final class PendingRunTest {
     }
 
     @Test
-    void a_run_that_meets_a_full_disk_is_given_up_and_written_later() throws IOException {
+    void a_run_is_aborted_on_a_full_disk_and_written_later() throws IOException {
         var queues = open();
         var directory = node.disk().directory("queues");
         ConsumeQueuesTest.feed(queues, 12_000);

@@ -101,7 +101,7 @@ final class RenewedTopicsTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20})
-    void queues_show_what_the_log_says(long seed) throws IOException {
+    void queues_match_the_log_through_random_deletions_truncations_and_restarts(long seed) throws IOException {
         var random = new Random(seed);
         restart();
         for (int step = 0; step < 400; step++) {

@@ -185,7 +185,7 @@ final class TimerIndexTest {
     }
 
     @Test
-    void every_replica_knows_the_same_timers_whatever_was_written_merged_and_taken() throws IOException {
+    void pending_timers_match_the_log_under_any_order_of_writes_merges_and_takes() throws IOException {
         for (int snapshot = 0; snapshot < 20; snapshot++) {
             var log = log(snapshot, 1500);
             var index = open();
@@ -228,7 +228,7 @@ final class TimerIndexTest {
     }
 
     @Test
-    void a_crash_at_any_time_costs_nothing_but_feeding_again() throws IOException {
+    void reindexing_restores_the_timers_after_a_crash_at_any_time() throws IOException {
         var log = log(7, 900);
         var random = new Random(7);
         open().close();
@@ -248,7 +248,7 @@ final class TimerIndexTest {
     }
 
     @Test
-    void the_index_is_cut_back_anywhere_and_goes_on() throws IOException {
+    void the_index_can_be_truncated_at_any_position_and_appended_to_again() throws IOException {
         var log = log(3, 400);
         for (int cut = 0; cut <= 400; cut += 7) {
             var index = open();
@@ -265,7 +265,7 @@ final class TimerIndexTest {
     }
 
     @Test
-    void what_lies_below_a_position_is_found_while_the_index_changes() throws IOException {
+    void a_scan_finds_all_timers_below_a_position_while_the_index_changes() throws IOException {
         var log = log(5, 3000);
         var index = open();
         feed(index, log, 2000);
@@ -284,7 +284,7 @@ final class TimerIndexTest {
     }
 
     @Test
-    void an_index_that_begins_anew_knows_nothing_of_what_was_before() throws IOException {
+    void a_reset_index_has_no_pending_timers() throws IOException {
         var index = open();
         feed(index, log(1, 200), 200);
         index.resetTo(50_000);
@@ -295,7 +295,7 @@ final class TimerIndexTest {
     }
 
     @Test
-    void a_damaged_run_ends_the_node_and_is_made_anew_from_the_log() throws IOException {
+    void a_damaged_run_fails_the_read_and_is_rebuilt_from_the_log() throws IOException {
         var log = log(9, 300).stream().filter(step -> !step.isDone).toList();
         var index = open();
         feed(index, log, log.size());

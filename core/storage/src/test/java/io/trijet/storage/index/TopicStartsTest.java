@@ -31,7 +31,7 @@ final class TopicStartsTest {
     }
 
     @Test
-    void a_start_hides_what_lies_before_it_also_after_a_restart() throws IOException {
+    void a_topic_start_hides_older_messages_also_after_a_restart() throws IOException {
         var queues = open();
         ConsumeQueuesTest.feed(queues, 40);
         queues.starts().topicBegins(QUEUE.topic(), 1100, 4000);
@@ -50,7 +50,7 @@ final class TopicStartsTest {
     }
 
     @Test
-    void what_was_hidden_stays_hidden_once_the_topic_has_no_start_of_its_own() throws IOException {
+    void hidden_messages_stay_hidden_when_the_topic_start_is_removed() throws IOException {
         var queues = open();
         ConsumeQueuesTest.feed(queues, 40);
         queues.starts().topicBegins(QUEUE.topic(), 1100, 4000);
@@ -76,7 +76,7 @@ final class TopicStartsTest {
     }
 
     @Test
-    void a_deleted_topic_keeps_nothing_for_the_next_of_its_name() throws IOException {
+    void deleting_a_topic_moves_its_start_to_the_deletion() throws IOException {
         var queues = open();
         ConsumeQueuesTest.feed(queues, 40);
         queues.starts().topicBegins(QUEUE.topic(), 100, 4000);

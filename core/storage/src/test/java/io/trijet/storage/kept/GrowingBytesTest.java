@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class GrowingBytesTest {
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(ints = {1, 2, 3, 4, 5})
-    void it_holds_what_a_byte_stream_holds(int seed) {
+    void the_buffer_behaves_like_a_byte_array_output_stream(int seed) {
         var random = new Random(seed);
         var buffer = new GrowingBytes();
         var model = new ByteArrayOutputStream();

@@ -17,7 +17,7 @@ final class KeptCompactionRuleTest {
     private static final Load SMALL = new Load(99, 90, 1, 1, true);
 
     @Test
-    void a_file_is_written_again_once_less_than_half_of_it_is_served() {
+    void a_file_is_compacted_once_less_than_half_of_it_is_live() {
         assertThat(KeptCompactionRule.find(List.of(FULL, new Load(800, 400, 1, 1, true), FULL), MAX, Tuning.STANDARD)
                         .isEmpty())
                 .isTrue();
@@ -30,13 +30,13 @@ final class KeptCompactionRuleTest {
     }
 
     @Test
-    void the_last_file_is_dropped_once_nothing_of_it_is_served() {
+    void the_last_file_is_dropped_once_none_of_it_is_live() {
         assertThat(KeptCompactionRule.find(List.of(FULL, new Load(800, 0, 1, 1, true)), MAX, Tuning.STANDARD))
                 .isEqualTo(new Range(1, 2));
     }
 
     @Test
-    void eight_small_neighbours_become_one() {
+    void eight_adjacent_small_files_are_merged() {
         var files = new ArrayList<>(Collections.nCopies(7, SMALL));
         files.add(new Load(100, 90, 1, 1, true));
         files.addAll(Collections.nCopies(8, SMALL));
@@ -58,7 +58,7 @@ final class KeptCompactionRuleTest {
     }
 
     @Test
-    void a_file_without_keys_is_written_again_also_the_last() {
+    void a_file_without_a_key_index_is_rewritten_even_if_it_is_the_last() {
         assertThat(KeptCompactionRule.find(List.of(FULL, new Load(800, 700, 1, 1, false)), MAX, Tuning.STANDARD))
                 .isEqualTo(new Range(1, 2));
     }

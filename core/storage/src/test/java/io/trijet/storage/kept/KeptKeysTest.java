@@ -54,7 +54,7 @@ final class KeptKeysTest {
     }
 
     @Test
-    void every_key_leads_to_its_places_the_last_first() throws IOException {
+    void a_key_lookup_returns_its_positions_newest_first() throws IOException {
         addMany();
         var keys = read(write());
         for (var key : all.entrySet()) {
@@ -70,12 +70,12 @@ final class KeptKeysTest {
     }
 
     @Test
-    void nothing_is_found_among_no_keys() throws IOException {
+    void a_lookup_in_an_empty_key_index_finds_nothing() throws IOException {
         assertThat(read(write()).places(KeyHash.of("none"), PLACES, 9)).isEmpty();
     }
 
     @Test
-    void damage_is_found_out() {
+    void a_flipped_bit_in_the_key_index_is_detected() {
         addMany();
         var bytes = write();
         long hash = KeyHash.of("common");

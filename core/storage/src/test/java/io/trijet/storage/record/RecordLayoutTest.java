@@ -22,7 +22,7 @@ final class RecordLayoutTest {
 
     /// Changing a byte here makes every log ever written unreadable.
     @Test
-    void a_record_is_these_bytes() {
+    void a_record_has_a_fixed_byte_layout() {
         write(0, RecordKind.MESSAGES, "hello", 4096, 0x01020304);
         assertThat(HexFormat.of().formatHex(bytes.asSlice(0, 40).toArray(ValueLayout.JAVA_BYTE)))
                 .isEqualTo("00000025" + "d91a0112" + "01020304" + "01000000" + "0000000000001000" + "0000000000000003"
@@ -38,7 +38,7 @@ final class RecordLayoutTest {
     }
 
     @Test
-    void a_reader_gives_back_what_was_written() throws CorruptRecordException {
+    void a_reader_returns_the_fields_and_payloads_that_were_written() throws CorruptRecordException {
         int first = write(0, RecordKind.TERM_OPENING, "", 8192, 7);
         write(32, RecordKind.STATE, "state", 8224, first);
         var records = RecordReader.verifying(bytes.asSlice(0, 72), 8192);
@@ -91,7 +91,7 @@ final class RecordLayoutTest {
     }
 
     @Test
-    void a_cut_record_is_rejected_at_every_length() {
+    void a_truncated_record_is_rejected_at_every_length() {
         write(0, RecordKind.MESSAGES, "hello", 0, 5);
         for (int length = 1; length < 40; length++) {
             var cut = bytes.asSlice(0, length);
@@ -100,7 +100,7 @@ final class RecordLayoutTest {
     }
 
     @Test
-    void kinds_are_found_by_their_code_and_unknown_codes_are_none() {
+    void record_kinds_are_found_by_code_and_unknown_codes_are_not() {
         for (var kind : RecordKind.values())
             assertThat(RecordKind.of(kind.code())).contains(kind);
         assertThat(RecordKind.of(0)).isEmpty();
