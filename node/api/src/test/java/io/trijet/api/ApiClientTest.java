@@ -79,7 +79,7 @@ class ApiClientTest {
     }
 
     @Test
-    void something_that_speaks_no_tls_is_distinguished_from_nothing_that_answers() throws Exception {
+    void a_tls_failure_is_distinguished_from_a_refused_connection() throws Exception {
         var callers = new ConcurrentLinkedQueue<Socket>();
         try (var plain = frozen("HTTP/1.1 400 Bad Request\r\n\r\n", callers);
                 var silent = new Socket();
@@ -114,7 +114,7 @@ class ApiClientTest {
     }
 
     @Test
-    void the_user_goes_before_the_token_of_this_machine_and_what_was_taken_is_sent_at_once() throws Exception {
+    void the_client_tries_the_user_before_the_local_token_and_remembers_the_accepted_credential() throws Exception {
         var file = Files.writeString(directory.resolve("http-token"), TOKEN + "\n");
         var server = wanting("Bearer " + TOKEN, file.toString());
         try (var client = new ApiClient(false, LONG, as(Optional.of(USER)))) {
@@ -128,7 +128,7 @@ class ApiClientTest {
     }
 
     @Test
-    void a_token_that_was_named_goes_first_and_alone() throws Exception {
+    void an_explicit_token_is_the_only_credential_sent() throws Exception {
         var server = wanting("Bearer other", "");
         try (var client =
                 new ApiClient(false, LONG, new ApiAccess(Optional.of(TOKEN), List.of(), () -> Optional.of(USER)))) {

@@ -31,7 +31,7 @@ final class ArchiveKeysTest {
     }
 
     @Test
-    void there_is_none_unless_it_is_named() throws Exception {
+    void no_archive_is_configured_unless_the_archive_key_is_set() throws Exception {
         assertThat(settings()).isEmpty();
         assertThat(settings("archive-region", "eu-central-1")).isEmpty();
         assertThat(settings("archive", "file:///mnt/audits"))
@@ -39,7 +39,7 @@ final class ArchiveKeysTest {
     }
 
     @Test
-    void a_bucket_has_a_prefix_and_a_key_whose_secret_nobody_sees() throws Exception {
+    void bucket_settings_have_a_prefix_and_a_key_whose_secret_is_never_printed() throws Exception {
         var secret = Files.createFile(
                 directory.resolve("secret"),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
@@ -62,7 +62,7 @@ final class ArchiveKeysTest {
     }
 
     @Test
-    void nobody_asks_the_network_who_this_machine_is_unless_asked_to() throws Exception {
+    void the_machine_identity_is_not_used_by_default() throws Exception {
         var bucket = (ArchiveSettings.Bucket) settings("archive", "s3://audits").orElseThrow();
         assertThat(bucket.access()).isEqualTo(new Access.Environment(false));
         assertThat(bucket.prefix()).isEmpty();
@@ -102,7 +102,7 @@ final class ArchiveKeysTest {
     }
 
     @Test
-    void issuers_that_cannot_be_read_or_would_not_be_checked_are_rejected() throws Exception {
+    void a_trust_file_that_is_unreadable_or_set_for_plain_http_is_rejected() throws Exception {
         var file =
                 Files.writeString(directory.resolve("ca.pem"), "no certificate").toString();
         assertThatThrownBy(() -> settings("archive", "s3://audits", "archive-trust", file))
@@ -126,7 +126,7 @@ final class ArchiveKeysTest {
                 "file://host/x",
                 "ftp://x"
             })
-    void other_places_are_rejected_with_the_expected_form(String place) {
+    void an_unsupported_archive_location_is_rejected_with_the_expected_form(String place) {
         assertThatThrownBy(() -> settings("archive", place)).hasMessageContaining("expected s3://BUCKET/PREFIX");
     }
 

@@ -30,7 +30,7 @@ final class BalancerKeysTest {
     }
 
     @Test
-    void the_ports_are_the_nodes_own_also_for_later_broker_names() throws Exception {
+    void public_ports_default_to_the_nodes_ports_also_for_later_broker_names() throws Exception {
         var address = address("public-host", "10.0.0.9");
 
         assertThat(address.of(1)).hasToString("10.0.0.9:11011");
@@ -38,7 +38,7 @@ final class BalancerKeysTest {
     }
 
     @Test
-    void given_ports_are_continued() throws Exception {
+    void ports_for_later_broker_names_continue_from_the_configured_ones() throws Exception {
         assertThat(address("public-host", "10.0.0.9", "public-ports", "30001, 30005")
                         .ports())
                 .startsWith(30_001, 30_005, 30_105)
@@ -46,7 +46,7 @@ final class BalancerKeysTest {
     }
 
     @Test
-    void routes_keep_a_name_and_messages_get_its_ip_address() throws Exception {
+    void routes_use_the_host_name_and_message_ids_its_ip_address() throws Exception {
         var address = address("public-host", "localhost");
 
         assertThat(address.of(0)).hasToString("localhost:10911");
@@ -65,7 +65,7 @@ final class BalancerKeysTest {
         group-ports         | none              | a port for each broker name
         proxy-protocol-from | balancer          | IP addresses or ranges
         """)
-    void a_slip_is_named(String key, String value, String advice) {
+    void an_invalid_load_balancer_setting_is_rejected_with_advice(String key, String value, String advice) {
         assertThatThrownBy(() -> config("public-host", "10.0.0.9", key, value))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining(advice);

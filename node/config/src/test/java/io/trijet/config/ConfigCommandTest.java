@@ -134,7 +134,7 @@ final class ConfigCommandTest {
 
     @ParameterizedTest
     @CsvSource({"bindAddress, 192.0.2.11:30911", "brokerIP1, 0.0.0.0:30911"})
-    void one_key_has_the_client_port(String key, String address) throws Exception {
+    void the_converted_file_sets_the_client_port_in_exactly_one_key(String key, String address) throws Exception {
         assertThat(Files.readAllLines(convert(BROKER + key + "=192.0.2.11")))
                 .filteredOn(line -> line.matches("broker-(listen|port) .*"))
                 .containsExactly("broker-listen = " + address);
@@ -149,7 +149,7 @@ final class ConfigCommandTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void the_first_user_is_asked_for_once(boolean isEnabled) throws Exception {
+    void the_converted_file_has_one_to_do_for_the_first_user(boolean isEnabled) throws Exception {
         assertThat(Files.readAllLines(convert("initAuthenticationUser={}\nauthenticationEnabled=" + isEnabled)))
                 .filteredOn(line -> line.startsWith(ConvertedFile.TO_DO))
                 .singleElement()

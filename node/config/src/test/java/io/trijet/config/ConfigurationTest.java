@@ -41,7 +41,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void without_a_word_a_single_node_listens_on_loopback() throws Exception {
+    void by_default_a_single_node_listens_on_loopback() throws Exception {
         var config = server();
         assertThat(config.node().mode()).isEqualTo(ReplicationMode.SINGLE);
         assertThat(config.node().self()).isEqualTo(new NodeId("n0"));
@@ -82,7 +82,7 @@ class ConfigurationTest {
 
     /// Kubernetes sets this in each container beside a Service named `trijet-broker`.
     @Test
-    void the_address_of_a_service_named_like_a_key_is_no_setting() throws Exception {
+    void a_kubernetes_service_variable_that_is_named_like_a_key_is_ignored() throws Exception {
         var service = Map.of("TRIJET_BROKER_PORT", "tcp://10.0.0.11:10911");
         var values = Configuration.of("node.conf", map("broker-port", "10999"), service, Map.of());
         assertThat(values.get(Keys.LISTEN_PORT)).isEqualTo(10_999);
@@ -133,13 +133,13 @@ class ConfigurationTest {
         "defaultTopicQueueNums, 4, topic-queues, 4",
         "listenPort, 20911, broker-port, 20911",
     })
-    void rocketmqs_name_for_the_same_thing_is_understood(String theirs, String value, String ours, String meaning)
+    void rocketmq_key_names_are_accepted_as_aliases(String theirs, String value, String ours, String meaning)
             throws Exception {
         assertThat(file(theirs, value).print()).containsPattern("(?m)^" + ours + " = " + meaning + " +# file");
     }
 
     @Test
-    void the_same_thing_said_twice_differently_is_rejected() throws Exception {
+    void a_key_and_its_alias_with_different_values_are_rejected() throws Exception {
         assertThatThrownBy(() -> file("cluster", "a", "brokerClusterName", "b"))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("both set cluster, keep only one");
@@ -161,13 +161,13 @@ class ConfigurationTest {
     }
 
     @Test
-    void a_key_like_no_other_is_rejected_without_a_guess() {
+    void an_unknown_key_without_a_similar_one_is_rejected_without_a_suggestion() {
         assertThatThrownBy(() -> file("warmMapedFileEnabled", "x"))
                 .hasMessage("file node.conf: unknown key 'warmMapedFileEnabled'");
     }
 
     @Test
-    void what_rocketmq_needs_and_we_do_not_is_noted() throws Exception {
+    void rocketmq_keys_without_effect_are_noted_as_ignored() throws Exception {
         assertThat(file("namesrvAddr", "x:9876", "deleteWhen", "04").notes())
                 .hasSize(2)
                 .allMatch(note -> note.contains("is ignored: "));
@@ -204,14 +204,14 @@ class ConfigurationTest {
 
     @ParameterizedTest
     @CsvSource({"''", "5", "-1s", "1 fortnight", "s", "1e3s", "99999999999999d"})
-    void what_is_no_duration_is_rejected(String text) {
+    void an_invalid_duration_is_rejected(String text) {
         assertThatThrownBy(() -> Units.duration(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("a duration such as");
     }
 
     @Test
-    void a_raft_node_is_as_patient_as_its_election_timeout_says() throws Exception {
+    void raft_timeouts_follow_the_election_timeout_keys() throws Exception {
         var standard = server("mode", "dledger", "members", "n0@127.0.0.1:10912");
         assertThat(standard.node().mode()).isEqualTo(ReplicationMode.RAFT);
         assertThat(standard.node().shards()).isEqualTo(ShardsByMode.of(ReplicationMode.RAFT));
@@ -276,7 +276,7 @@ class ConfigurationTest {
     /// Clients that use the VIP channel go 2 ports below the one they are told, whoever listens there.
     @ParameterizedTest
     @CsvSource({"10913, 11111", "11011, 11013", "11013, 11011", "10919, 11111", "10923, 11111"})
-    void ports_of_shards_are_not_2_from_where_clients_reach_another_broker(int second, int third) {
+    void shard_ports_that_collide_with_a_vip_channel_are_rejected(int second, int third) {
         var members = "n0@127.0.0.1:10912,n1@127.0.0.1:10922";
         var ports = second + "," + third;
         for (var vip : new String[] {"true", "false"})
@@ -323,7 +323,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void a_node_that_is_to_be_added_says_itself_where_it_is() throws Exception {
+    void a_node_outside_the_member_list_takes_its_address_from_member_address() throws Exception {
         var members = "n0@127.0.0.1:10912,n1@127.0.0.1:10922,n2@127.0.0.1:10932";
         var config = server(
                 "mode",
@@ -370,7 +370,7 @@ class ConfigurationTest {
                 "max-message | 2GiB | max-message must be at most 2147483647 bytes",
                 "outbound-pause | 2GiB | outbound-pause must be at most 2147483647 bytes",
             })
-    void what_does_not_fit_together_is_rejected_with_a_sentence(String key, String value, String sentence) {
+    void inconsistent_settings_are_rejected_with_an_explanation(String key, String value, String sentence) {
         assertThatThrownBy(() -> server(key, value))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining(sentence);
@@ -392,7 +392,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void a_missing_secret_is_reported_with_how_to_make_one() {
+    void the_error_for_a_missing_secret_file_explains_how_to_create_it() {
         assertThatThrownBy(() -> server("secret-file", "/nowhere/secret"))
                 .hasMessageContaining(
                         "secret file /nowhere/secret does not exist: create it once with 'openssl rand -hex 32'");

@@ -50,7 +50,7 @@ final class HealthAddressTest {
         "broker-listen, 127.0.0.1:8081",
         "group-ports, '7000,7100,8079'"
     })
-    void there_is_none_if_it_is_disabled_or_the_port_may_be_needed_otherwise(String key, String value)
+    void there_is_no_health_address_if_it_is_disabled_or_its_port_may_be_needed_otherwise(String key, String value)
             throws Exception {
         assertThat(with(key, value)).isEmpty();
     }

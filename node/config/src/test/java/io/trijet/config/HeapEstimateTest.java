@@ -18,7 +18,7 @@ class HeapEstimateTest {
 
     /// Serial collection keeps a little of the heap for itself.
     @Test
-    void the_usual_limits_fit_into_the_heap_that_the_launcher_gives() throws Exception {
+    void the_default_limits_fit_into_the_launchers_default_heap() throws Exception {
         assertThat(HeapEstimate.shortage(node("node", "n0"), LAUNCHER_BYTES - (12 << 20)))
                 .isEmpty();
     }

@@ -42,7 +42,7 @@ final class LiveKeysTest {
     }
 
     @Test
-    void each_key_that_may_change_changes_what_the_broker_goes_by() throws Exception {
+    void every_live_key_except_the_log_level_changes_the_brokers_settings() throws Exception {
         var started = file(Map.of());
         var before = followed(started, Map.of());
         var without = new ArrayList<String>();
@@ -52,7 +52,7 @@ final class LiveKeysTest {
     }
 
     @Test
-    void a_nodes_value_counts_more_than_the_clusters_and_that_more_than_the_file() throws Exception {
+    void a_node_value_overrides_the_cluster_value_which_overrides_the_file() throws Exception {
         var file = file(Map.of("max-topics", "5", "log-level", "warn"));
         var now = file.with(Map.of("max-topics", "6", "max-clients", "7", "later", "?"), Map.of("max-clients", "8"));
         assertThat(now.print())
@@ -70,7 +70,7 @@ final class LiveKeysTest {
     }
 
     @Test
-    void what_the_file_rejects_is_rejected_in_its_words() {
+    void an_invalid_live_value_is_rejected_with_the_same_message_as_in_the_file() {
         assertThatThrownBy(() -> file(Map.of("retention", "long"))).hasMessageContaining("(retention): expected");
         assertThatThrownBy(() -> LiveKeys.values(Map.of("retention", "long", "max-topics", "many", "retentoin", "1h")))
                 .hasMessageContaining("(retention): expected")
@@ -79,7 +79,7 @@ final class LiveKeysTest {
     }
 
     @Test
-    void keys_that_are_read_at_the_start_name_the_file() {
+    void a_live_change_of_a_startup_only_key_is_rejected_with_advice_to_restart() {
         assertThatThrownBy(() -> LiveKeys.values(Map.of("data", "/elsewhere")))
                 .hasMessageContaining("data is read only at startup");
         assertThatThrownBy(() -> LiveKeys.key("max-parked")).hasMessageContaining("restart the node");

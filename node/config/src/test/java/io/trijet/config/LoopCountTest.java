@@ -26,7 +26,7 @@ final class LoopCountTest {
     }
 
     @Test
-    void a_malformed_value_is_told_what_is_allowed() {
+    void a_malformed_value_is_rejected_with_the_allowed_forms() {
         assertThatThrownBy(() -> LoopCount.parse("many")).hasMessage("expected a number or auto");
     }
 }

@@ -139,7 +139,7 @@ class RocketFilesTest {
     }
 
     @Test
-    void addresses_advertised_to_clients_are_listened_at(@TempDir Path directory) throws Exception {
+    void a_converted_file_listens_on_all_interfaces_and_advertises_the_broker_ip(@TempDir Path directory) throws Exception {
         var file = converted("brokerIP1 = 10.0.0.1\nlistenPort = 10921\n");
         var values = ServerConfig.of(loaded(file, directory), "c");
         assertThat(values.listening().broker()).hasToString("0.0.0.0:10921");
@@ -220,7 +220,7 @@ class RocketFilesTest {
     }
 
     @Test
-    void what_cannot_be_read_is_left_to_decide() {
+    void an_invalid_unknown_or_conflicting_key_becomes_a_to_do() {
         assertThat(converted("timerMaxDelaySec = soon\nbrokerNam = x\nretention = 1h\nfileReservedTime = 2\n"))
                 .contains("# To do: timerMaxDelaySec = soon: expected a duration")
                 .contains("# To do: brokerNam = (omitted): unknown key 'brokerNam', did you mean 'brokerName'?")

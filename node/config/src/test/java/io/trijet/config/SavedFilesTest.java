@@ -76,7 +76,7 @@ class SavedFilesTest {
                 "${user.home}/store | HOME/store",
                 "${HOME}/store | HOME/store",
             })
-    void a_path_is_read_as_it_was_meant(String written, String meant) throws Exception {
+    void a_path_is_normalized_the_same_way_for_every_path_key(String written, String meant) throws Exception {
         var path = Path.of(meant.replace("HOME", HOME));
         assertThat(saved("data = " + written + "\n").get(Keys.DATA)).isEqualTo(path);
         assertThat(saved("storePathRootDir=" + written + "\n").get(Keys.DATA)).isEqualTo(path);
@@ -96,7 +96,7 @@ class SavedFilesTest {
     }
 
     @Test
-    void a_heading_is_rejected_as_what_it_is() {
+    void a_section_header_is_rejected_with_an_explanation() {
         assertThatThrownBy(() -> saved("[trijet]\nnode = n1\n"))
                 .hasMessageEndingWith(
                         "node.conf: '[trijet]' is a section header, which this format does not support: delete the line");
@@ -105,13 +105,13 @@ class SavedFilesTest {
     /// Earlier versions took every path as it was written, and the data lies there.
     @ParameterizedTest
     @ValueSource(strings = {"disk #1", "\"disk\"", "${user.home}"})
-    void a_directory_that_has_just_this_name_is_still_found(String name) throws Exception {
+    void an_existing_directory_with_an_unusual_name_is_taken_literally(String name) throws Exception {
         var data = Files.createDirectory(directory.resolve(name));
         assertThat(saved("data = " + data + "\n").get(Keys.DATA)).isEqualTo(data);
     }
 
     @Test
-    void a_comment_behind_any_other_value_is_none_of_it() throws Exception {
+    void a_trailing_comment_is_not_part_of_the_value() throws Exception {
         var values = saved("""
                 flush = async # fast
                 retention=48h\t# two days
@@ -160,7 +160,7 @@ class SavedFilesTest {
             """;
 
     @Test
-    void rocketmqs_broker_without_slaves_starts_as_it_is() throws Exception {
+    void the_config_of_a_rocketmq_broker_without_slaves_is_accepted_unchanged() throws Exception {
         var values = saved(BROKER + "brokerRole = ASYNC_MASTER\nstorePathRootDir = ${user.home}/store\n");
         var config = ServerConfig.of(values, "c1");
         assertThat(config.node().mode()).isEqualTo(ReplicationMode.SINGLE);
@@ -188,7 +188,7 @@ class SavedFilesTest {
                 "controllerAddr = 127.0.0.1:9878 | controllerAddr: the nodes elect their own leader | mode = raft",
                 "enableAcl = true | enableAcl: RocketMQ 4's plain_acl.yml is not read | set authentication = enforcing",
             })
-    void another_role_is_rejected_with_its_own_key(String line, String rejection, String advice) {
+    void an_unsupported_broker_role_is_rejected_with_advice(String line, String rejection, String advice) {
         assertThatThrownBy(() -> ServerConfig.of(saved(BROKER + line + "\n"), "c1"))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining(rejection)
@@ -213,7 +213,7 @@ class SavedFilesTest {
     }
 
     @Test
-    void members_elsewhere_and_a_loopback_address_for_clients_do_not_go_together() throws Exception {
+    void a_default_loopback_client_address_is_rejected_if_members_are_remote() throws Exception {
         var secret = directory.resolve("secret");
         Files.writeString(secret, "0123456789abcdef\n");
         Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-------"));
@@ -228,7 +228,7 @@ class SavedFilesTest {
 
     /// Each address of this machine that others reach is tried as that of a member.
     @Test
-    void the_same_file_does_on_each_machine() throws Exception {
+    void a_node_finds_itself_in_the_member_list_by_its_local_address() throws Exception {
         var secret = directory.resolve("secret");
         Files.writeString(secret, "0123456789abcdef\n");
         Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-------"));
@@ -250,7 +250,7 @@ class SavedFilesTest {
     }
 
     @Test
-    void a_machine_that_is_no_member_or_several_is_none_of_them() throws Exception {
+    void the_local_member_is_found_only_if_exactly_one_address_matches() throws Exception {
         var members = saved("members = a@10.0.0.1:1,b@10.0.0.2:1,c@10.0.0.2:2\nnode = a\n")
                 .get(Keys.MEMBERS);
         assertThat(LocalMember.of(members, "10.0.0.1"::equals))

@@ -26,7 +26,7 @@ class LimitsPageTest {
     private static final Pattern LIMIT = Pattern.compile("\\b(max-[a-z-]*[a-z])\\b");
 
     @Test
-    void every_default_on_the_page_is_the_codes() throws Exception {
+    void every_default_on_the_limits_page_matches_the_code() throws Exception {
         var known = known();
         var rows = ROW.matcher(Files.readString(Path.of("..", "..", "docs", "limits.md")));
         int count = 0;
@@ -54,7 +54,7 @@ class LimitsPageTest {
 
     /// Each key is set to a number of its own, so that two that are mixed up show.
     @Test
-    void what_is_set_is_what_the_node_is_given() throws Exception {
+    void every_limit_key_reaches_the_node_settings() throws Exception {
         var set = new HashMap<String, String>();
         for (var key : LimitKeys.all()) set.put(key.name(), Integer.toString(1000 + set.size()));
         set.put("max-queues-per-topic", "999");

@@ -33,7 +33,7 @@ class AccessRuleTest {
         "127.0.0.1.evil.example:8071, false",
         "'', false",
     })
-    void only_addresses_and_own_names_are_asked(String host, boolean isServed) {
+    void only_ip_addresses_and_the_nodes_own_names_are_accepted_as_the_host(String host, boolean isServed) {
         assertThat(RULE.rejectHost(new RequestSource(host, "", "", false)).isEmpty())
                 .isEqualTo(isServed);
     }
@@ -53,7 +53,7 @@ class AccessRuleTest {
         "'not a uri',                 '',          false",
         "'',                          cross-site,  false",
     })
-    void no_page_of_another_site_is_obeyed(String origin, String site, boolean isServed) {
+    void cross_site_requests_are_rejected(String origin, String site, boolean isServed) {
         assertThat(RULE.rejectPage(new RequestSource("localhost:8071", origin, site, false))
                         .isEmpty())
                 .isEqualTo(isServed);
@@ -70,7 +70,7 @@ class AccessRuleTest {
         "true,  true,  '',                        true",
         "false, false, '',                        true",
     })
-    void where_other_machines_reach_the_port_they_need_the_token(
+    void remote_callers_need_the_token_if_the_port_is_reachable_from_other_machines(
             boolean isReachable, boolean isLocal, String authorization, boolean isTrusted) {
         var token = new AccessToken("0123456789abcdef");
         var rule = new AccessRule(Set.of("host"), isReachable, isReachable ? Optional.of(token) : Optional.empty());
@@ -117,7 +117,7 @@ class AccessRuleTest {
         "mq.example.com:8071, false, ''",
         "127.0.0.1:8071,      false, ''",
     })
-    void a_request_came_by_the_public_url_if_it_names_it_or_a_proxy_marked_it(
+    void the_public_origin_applies_if_the_host_matches_or_the_request_is_proxied(
             String host, boolean isProxied, String origin) {
         var source = new RequestSource(host, "", "", false, false, isProxied);
         assertThat(behind("https://mq.example.com:8443").publicOrigin(source).orElse(""))

@@ -123,7 +123,7 @@ class HttpConnectionsTest {
     }
 
     @Test
-    void who_sends_nothing_is_closed_when_idle_for_too_long() throws Exception {
+    void a_connection_that_sends_nothing_is_closed_at_the_idle_timeout() throws Exception {
         start(new Limits(10, SHORT, LONG, LONG, 1));
         receive(say(""), "never");
         closed.acquire();
@@ -147,14 +147,14 @@ class HttpConnectionsTest {
     }
 
     @Test
-    void who_does_not_read_is_closed_at_the_answers_deadline() throws Exception {
+    void a_client_that_does_not_read_is_closed_at_the_response_deadline() throws Exception {
         start(new Limits(10, LONG, LONG, SHORT, LARGE_BYTES));
         say("GET /large HTTP/1.1\r\nHost: x\r\n\r\n");
         closed.acquire();
     }
 
     @Test
-    void a_handler_may_take_longer_than_any_peer() throws Exception {
+    void a_slow_handler_is_not_subject_to_the_connection_deadlines() throws Exception {
         start(new Limits(10, LONG, SHORT, SHORT, 1));
         var late = say("GET /late HTTP/1.1\r\nHost: x\r\n\r\n");
         isHandling.await();
@@ -165,7 +165,7 @@ class HttpConnectionsTest {
     }
 
     @Test
-    void where_all_connections_wait_for_their_peers_a_caller_is_still_answered() throws Exception {
+    void a_new_caller_is_served_although_stalled_connections_fill_the_limit() throws Exception {
         int max = 8;
         start(new Limits(max, LONG, LONG, LONG, 1));
         for (int i = 0; i < 3 * max; i++) say(i % 2 == 0 ? "" : "GET /sm");
@@ -185,7 +185,7 @@ class HttpConnectionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/small", "/streamed"})
-    void a_head_is_answered_as_a_get_without_its_body(String path) throws Exception {
+    void a_head_request_gets_the_response_of_a_get_without_its_body(String path) throws Exception {
         start(Limits.standard(10));
         var caller = say("HEAD " + path + " HTTP/1.1\r\nHost: x\r\n\r\n" + WHOLE);
         var answers = receive(caller, "\r\n\r\nsmall");
@@ -195,7 +195,7 @@ class HttpConnectionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"close", "Close", "keep-alive, close"})
-    void a_caller_that_wants_the_end_gets_it_after_the_answer(String option) throws Exception {
+    void connection_close_ends_the_connection_after_the_response(String option) throws Exception {
         start(new Limits(10, LONG, LONG, LONG, 1));
         for (var method : List.of("GET", "HEAD")) {
             var caller = say(method + " /small HTTP/1.1\r\nHost: x\r\nConnection: " + option + "\r\n\r\n");
@@ -206,7 +206,7 @@ class HttpConnectionsTest {
     }
 
     @Test
-    void a_body_that_waits_for_leave_comes_before_the_end() throws Exception {
+    void a_body_with_expect_continue_is_read_before_the_connection_closes() throws Exception {
         start(new Limits(10, LONG, LONG, LONG, 1));
         var headers = List.of("Host: x", "Connection: close", "Content-Length: 4", "Expect: 100-continue");
         var caller = say("POST /body HTTP/1.1\r\n" + String.join("\r\n", headers) + "\r\n\r\n");
@@ -257,7 +257,7 @@ class HttpConnectionsTest {
     /// A greeting of TLS, a frame of RocketMQ, noise.
     @ParameterizedTest
     @ValueSource(strings = {"\u0016\u0003\u0001\u0002", "\u0000\u0000\u0001\u0005\u0000", "\u007f", " GET", "AB\u0001"})
-    void what_is_no_request_is_closed_at_once(String bytes) throws Exception {
+    void a_connection_that_sends_no_http_request_is_closed_at_once(String bytes) throws Exception {
         start(new Limits(10, LONG, LONG, LONG, 1));
         assertThat(receive(say(bytes), "never")).isEmpty();
         assertThat(closed.availablePermits()).isZero();

@@ -31,20 +31,20 @@ class BlockedLoopRuleTest {
     }
 
     @Test
-    void one_that_runs_between_long_waits_is_not() {
+    void a_loop_that_runs_between_long_waits_is_not_blocked() {
         assertThat(isBlockedAfter(9, WAITS)).isFalse();
         assertThat(isBlockedAfter(1, RUNS)).isFalse();
         assertThat(isBlockedAfter(9, WAITS)).isFalse();
     }
 
     @Test
-    void one_that_gets_no_processor_is_not_either_however_long_that_takes() {
+    void a_loop_that_is_starved_of_cpu_is_never_blocked() {
         assertThat(isBlockedAfter(1_000, WANTS_PROCESSOR)).isFalse();
         assertThat(isBlockedAfter(10, WAITS)).isTrue();
     }
 
     @Test
-    void a_blocked_loop_runs_again_once_it_has_run_for_half_a_second_without_a_break() {
+    void a_blocked_loop_counts_as_recovered_after_half_a_second_of_running() {
         assertThat(isBlockedAfter(10, WAITS)).isTrue();
         assertThat(isBlockedAfter(4, RUNS)).isTrue();
         assertThat(isBlockedAfter(1, WANTS_PROCESSOR)).isTrue();
@@ -53,7 +53,7 @@ class BlockedLoopRuleTest {
     }
 
     @Test
-    void a_balancer_gives_up_a_waiting_loop_sooner_than_a_busy_one() {
+    void a_waiting_loop_is_reported_as_hung_sooner_than_a_busy_one() {
         assertThat(isBlockedAfter(15, WANTS_PROCESSOR)).isFalse();
         assertThat(BlockedLoopRule.isHung(state, 15 * STEP)).isFalse();
         assertThat(BlockedLoopRule.isHung(state, 20 * STEP)).isTrue();
@@ -64,7 +64,7 @@ class BlockedLoopRuleTest {
     }
 
     @Test
-    void patience_is_positive() {
+    void thresholds_must_be_positive() {
         assertThatThrownBy(() -> new Thresholds(Duration.ZERO, Duration.ofSeconds(1)))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new Thresholds(Duration.ofSeconds(1), Duration.ofNanos(-1)))

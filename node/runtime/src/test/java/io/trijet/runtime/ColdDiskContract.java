@@ -91,7 +91,7 @@ abstract class ColdDiskContract {
     }
 
     @Test
-    void written_data_is_read_at_once() throws Exception {
+    void freshly_written_data_is_read_without_a_cold_load() throws Exception {
         try (var file = cachedFile("f")) {
             attemptRead(file, 1, FILE_BYTES - 1);
             attemptRead(file, FILE_BYTES, 0);

@@ -50,7 +50,7 @@ class EventLoopLaneTest {
     }
 
     @Test
-    void connections_write_after_everything_that_was_deferred() throws Exception {
+    void connection_writes_run_after_all_deferred_tasks() throws Exception {
         var passEnd = loops.passEndOf(loops.first());
         lane.post(() -> {
             passEnd.write(() -> events.add("write"));
@@ -63,7 +63,7 @@ class EventLoopLaneTest {
     }
 
     @Test
-    void offers_up_to_the_limit_are_taken_and_one_more_is_rejected() throws Exception {
+    void an_offer_above_the_limit_is_rejected() throws Exception {
         var blocked = new CountDownLatch(1);
         var release = new CountDownLatch(1);
         lane.post(() -> {

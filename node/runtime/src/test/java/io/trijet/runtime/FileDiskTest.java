@@ -61,7 +61,7 @@ class FileDiskTest {
     }
 
     @Test
-    void other_users_can_read_nothing_that_it_creates() throws Exception {
+    void created_files_and_directories_are_not_readable_by_other_users() throws Exception {
         disk.create("log", 1).close();
         disk.replace("state", bytes("x"));
         disk.lock("LOCK", "me");
@@ -96,7 +96,7 @@ class FileDiskTest {
     }
 
     @Test
-    void what_root_creates_belongs_to_the_owner_of_the_directory() throws Exception {
+    void files_created_by_root_belong_to_the_owner_of_the_directory() throws Exception {
         assumeTrue("root".equals(System.getProperty("user.name")), "only root can give files away");
         Files.setAttribute(directory, "unix:uid", 4242);
         var given = FileDisk.at(directory.resolve("new/data"));
@@ -113,7 +113,7 @@ class FileDiskTest {
     }
 
     @Test
-    void a_new_file_holds_zeros_and_what_was_written() throws Exception {
+    void a_new_file_holds_zeros_except_for_the_written_bytes() throws Exception {
         try (var file = disk.create("0000", 4096)) {
             file.write(10, bytes("hello"));
             file.fsync();
@@ -127,7 +127,7 @@ class FileDiskTest {
     }
 
     @Test
-    void reading_past_the_end_says_what_was_wanted() throws Exception {
+    void reading_past_the_end_fails_with_the_requested_position() throws Exception {
         try (var file = disk.create("0000", 100)) {
             assertThatThrownBy(() -> file.read(90, MemorySegment.ofArray(new byte[11])))
                     .isInstanceOf(EOFException.class)
@@ -136,7 +136,7 @@ class FileDiskTest {
     }
 
     @Test
-    void a_window_shows_later_writes() throws Exception {
+    void a_mapping_shows_later_writes() throws Exception {
         try (var file = disk.create("0000", 4096);
                 var arena = Arena.ofConfined()) {
             var window = file.map(4096, arena);
@@ -148,7 +148,7 @@ class FileDiskTest {
     }
 
     @Test
-    void replacing_leaves_only_the_new_content_and_no_trace() throws Exception {
+    void replacing_a_file_leaves_no_temporary_file() throws Exception {
         disk.replace("VERSION", bytes("one"));
         disk.replace("VERSION", bytes("two"));
         assertThat(text(disk.read("VERSION"))).isEqualTo("two");
@@ -193,7 +193,7 @@ class FileDiskTest {
     }
 
     @Test
-    void a_lock_is_taken_once_and_says_who_holds_it() throws Exception {
+    void a_lock_is_exclusive_and_its_file_names_the_holder() throws Exception {
         assertThat(disk.lock("LOCK", "n0")).isTrue();
         assertThat(FileDisk.at(directory.resolve("data")).lock("LOCK", "n1")).isFalse();
         assertThat(Files.readString(disk.path().resolve("LOCK")))
@@ -257,7 +257,7 @@ class FileDiskTest {
     }
 
     @Test
-    void the_medium_has_a_size() throws Exception {
+    void the_disk_reports_its_total_and_usable_bytes() throws Exception {
         assertThat(disk.totalBytes()).isGreaterThan(disk.usableBytes()).isPositive();
     }
 }

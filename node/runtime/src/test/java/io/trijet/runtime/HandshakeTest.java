@@ -51,7 +51,7 @@ class HandshakeTest {
     }
 
     @Test
-    void two_members_prove_themselves_and_agree_on_checksums() {
+    void two_members_authenticate_each_other_and_agree_on_checksum_seeds() {
         var dialler = dialler(SECRET, "c1", 1);
         var acceptor = acceptor(SECRET, 2);
         var challenge = answer(acceptor.step(dialler.hello()));
@@ -64,7 +64,7 @@ class HandshakeTest {
     }
 
     @Test
-    void a_dialler_with_another_secret_learns_nothing_but_random_bytes() {
+    void a_dialler_with_the_wrong_secret_receives_only_the_challenge() {
         var dialler = dialler(secret("a guess that is wrong"), "c1", 1);
         var acceptor = acceptor(SECRET, 2);
         var challenge = answer(acceptor.step(dialler.hello()));
@@ -73,7 +73,7 @@ class HandshakeTest {
     }
 
     @Test
-    void an_acceptor_with_another_secret_is_not_believed() {
+    void an_acceptor_with_the_wrong_secret_is_rejected() {
         var dialler = dialler(SECRET, "c1", 1);
         var challenge = nonce(2);
         answer(dialler.step(challenge));
@@ -82,7 +82,7 @@ class HandshakeTest {
     }
 
     @Test
-    void a_recorded_handshake_is_worth_nothing() {
+    void a_replayed_handshake_is_rejected() {
         var dialler = dialler(SECRET, "c1", 1);
         var first = acceptor(SECRET, 2);
         var hello = dialler.hello();
@@ -95,7 +95,7 @@ class HandshakeTest {
     }
 
     @Test
-    void a_proof_for_one_tls_connection_is_worth_nothing_on_another() {
+    void a_proof_from_another_tls_connection_is_rejected() {
         var dialler = new Dialler(SECRET, nonce(1), () -> new byte[] {1}, "c1", N0, N1);
         var acceptor = new Acceptor(SECRET, nonce(2), () -> new byte[] {2}, "c1", N1, Predicate.isEqual(N0));
         var passedOn = answer(dialler.step(answer(acceptor.step(dialler.hello()))));
@@ -103,14 +103,14 @@ class HandshakeTest {
     }
 
     @Test
-    void ones_own_proof_is_not_accepted_back() {
+    void a_reflected_proof_is_rejected() {
         var dialler = dialler(SECRET, "c1", 1);
         var proof = answer(dialler.step(nonce(2)));
         assertThat(rejection(dialler.step(proof))).contains("failed to authenticate");
     }
 
     @Test
-    void another_cluster_another_target_and_an_unexpected_node_are_rejected_without_an_answer() {
+    void a_wrong_cluster_id_a_wrong_target_and_an_unknown_node_are_rejected() {
         assertThat(rejection(acceptor(SECRET, 2).step(dialler(SECRET, "c2", 1).hello())))
                 .contains("cluster id c2");
         var misdirected = new Dialler(SECRET, nonce(1), () -> new byte[0], "c1", N0, new NodeId("n2"));
@@ -120,7 +120,7 @@ class HandshakeTest {
     }
 
     @Test
-    void bytes_that_are_no_greeting_are_rejected() {
+    void a_malformed_hello_is_rejected() {
         var hello = dialler(SECRET, "c1", 1).hello();
         for (int length = 0; length < hello.length; length++) {
             assertThat(rejection(acceptor(SECRET, 2).step(Arrays.copyOf(hello, length))))

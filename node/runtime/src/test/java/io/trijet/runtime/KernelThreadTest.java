@@ -12,7 +12,7 @@ import org.junit.jupiter.api.condition.OS;
 
 class KernelThreadTest {
     @Test
-    void the_state_stands_behind_the_name_whatever_that_holds() {
+    void the_thread_state_is_parsed_whatever_the_thread_name_contains() {
         assertThat(KernelThread.parse("12 (lane-1-1) D 1 12 0")).isEqualTo(State.UNINTERRUPTIBLE);
         assertThat(KernelThread.parse("12 (a) R (b) R) S 1 12 0")).isEqualTo(State.OTHER);
         assertThat(KernelThread.parse("12 (lane) R 1")).isEqualTo(State.RUNNABLE);

@@ -57,7 +57,7 @@ abstract class LaneContract {
     }
 
     @Test
-    void what_is_deferred_runs_after_all_that_is_ready_and_what_that_posts() {
+    void a_deferred_task_runs_after_all_posted_tasks() {
         assertThat(heard(over -> {
                     lane().defer(() -> {
                         events.add("deferred");
@@ -71,7 +71,7 @@ abstract class LaneContract {
     }
 
     @Test
-    void what_is_deferred_by_the_deferred_belongs_to_the_next_pass() {
+    void a_task_deferred_by_a_deferred_task_runs_in_the_next_pass() {
         assertThat(heard(over -> lane().defer(() -> {
                     lane().defer(() -> {
                         events.add("end of the next pass");
@@ -101,7 +101,7 @@ abstract class LaneContract {
     }
 
     @Test
-    void what_a_step_defers_runs_before_the_next_one() {
+    void a_task_deferred_by_a_step_runs_before_the_next_step() {
         assertThat(heard(over -> lane().yieldThen(() -> {
                     lane().defer(() -> events.add("deferred by the step"));
                     lane().yieldThen(() -> {
@@ -131,7 +131,7 @@ abstract class LaneContract {
     }
 
     @Test
-    void offers_up_to_the_capacity_are_taken_and_one_more_is_rejected() {
+    void an_offer_above_the_capacity_is_rejected() {
         assertThat(heard(over -> {
                     for (int i = 0; i < CAPACITY; i++)
                         assertThat(lane().offer(() -> events.add("offered"))).isTrue();

@@ -38,7 +38,7 @@ class MemberSilenceTest {
     }
 
     @Test
-    void a_member_that_has_beaten_and_says_nothing_any_more_is_gone_after_the_limit() {
+    void a_member_that_stops_sending_heartbeats_is_reported_silent_at_the_timeout() {
         silence.expect();
         silence.onBytesReceived();
         for (int i = 0; i < 4; i++) pass(1_000);
@@ -48,7 +48,7 @@ class MemberSilenceTest {
     }
 
     @Test
-    void any_bytes_count() {
+    void any_received_bytes_reset_the_silence_timeout() {
         silence.expect();
         for (int i = 0; i < 100; i++) {
             pass(1_000);
@@ -59,14 +59,14 @@ class MemberSilenceTest {
     }
 
     @Test
-    void an_older_version_that_never_beats_may_be_silent_and_is_sent_one_beat() {
+    void an_older_version_without_heartbeats_is_never_reported_silent_and_gets_one_heartbeat() {
         for (int i = 0; i < 100; i++) pass(1_000);
         assertThat(silent).isZero();
         assertThat(sent).isEqualTo(1);
     }
 
     @Test
-    void a_pause_of_this_process_is_no_silence_of_the_other() {
+    void a_pause_of_this_process_does_not_count_as_silence_of_the_peer() {
         silence.expect();
         silence.onBytesReceived();
         pass(60_000);

@@ -11,14 +11,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 class NativeTransportTest {
     @Test
-    void where_the_temporary_directory_may_execute_it_is_used(@TempDir Path temporary, @TempDir Path data) {
+    void the_temporary_directory_is_used_if_it_allows_execution(@TempDir Path temporary, @TempDir Path data) {
         assertThat(NativeTransport.directory(temporary, data)).isEmpty();
         assertThat(temporary).isEmptyDirectory();
     }
 
     /// A file system mounted `noexec`, as hardened machines mount /tmp. Needs root.
     @Test
-    void where_it_may_not_the_data_directory_takes_its_place(@TempDir Path temporary, @TempDir Path data)
+    void the_data_directory_is_used_if_the_temporary_directory_is_mounted_noexec(@TempDir Path temporary, @TempDir Path data)
             throws Exception {
         run("mount", "-t", "tmpfs", "-o", "noexec,size=1m", "none", temporary.toString());
         try {

@@ -18,7 +18,7 @@ final class PageCacheTest {
     private static final int STEP = 4 << 20;
 
     @Test
-    void what_is_let_go_of_leaves_the_memory_and_reads_the_same() throws Throwable {
+    void released_pages_leave_the_page_cache_and_still_read_the_same() throws Throwable {
         // Not in the usual place: a file system in memory keeps what it has.
         var target = Path.of("target").toAbsolutePath();
         assumeFalse(Files.getFileStore(target).type().equals("tmpfs"), "skipped, needs a checkout on a disk");

@@ -50,7 +50,7 @@ final class SeveralLoopsTest {
     }
 
     @Test
-    void lanes_get_the_networks_loop_last() {
+    void the_network_loop_is_the_last_to_be_assigned_to_lanes() {
         assertThat(network.loop())
                 .isSameAs(loops.first())
                 .isSameAs(loops.lane("c").loop());
@@ -87,7 +87,7 @@ final class SeveralLoopsTest {
     }
 
     @Test
-    void one_loop_that_stands_still_is_noticed() {
+    void one_blocked_loop_among_several_is_detected() {
         var reaction = new BlockedLoopDetector.Reaction(() -> {}, () -> {});
         try (var detector = BlockedLoopDetector.start(loops, clock, PATIENCE, PATIENCE, reaction)) {
             b.post(gate::acquireUninterruptibly);

@@ -200,7 +200,7 @@ class TcpNetworkTest {
     }
 
     @Test
-    void a_member_that_comes_later_is_listened_to_until_it_leaves() throws Exception {
+    void a_member_admitted_later_is_connected_until_it_is_dismissed() throws Exception {
         var first = new Member(N0, "secret");
         var n2 = new NodeId("n2");
         members.put(n2, new Address("127.0.0.1", FreePort.next()));
@@ -224,7 +224,7 @@ class TcpNetworkTest {
     }
 
     @Test
-    void while_it_is_open_a_stranger_that_knows_the_secret_is_let_in() throws Exception {
+    void an_open_network_admits_an_unlisted_node_that_knows_the_secret() throws Exception {
         var late = new NodeId("n5");
         var known = new TreeMap<>(members);
         members.put(late, new Address("127.0.0.1", FreePort.next()));
@@ -241,7 +241,7 @@ class TcpNetworkTest {
     }
 
     @Test
-    void a_stranger_that_asks_to_join_is_listened_to_and_is_no_member() throws Exception {
+    void a_joining_node_may_use_only_the_join_channel() throws Exception {
         var known = new TreeMap<>(members);
         var stranger = new NodeId("n5");
         members.put(stranger, new Address("127.0.0.1", FreePort.next()));
@@ -272,7 +272,7 @@ class TcpNetworkTest {
     }
 
     @Test
-    void a_stranger_that_asks_to_join_needs_the_secret() throws Exception {
+    void a_joining_node_needs_the_secret() throws Exception {
         var stranger = new NodeId("n5");
         members.put(stranger, new Address("127.0.0.1", FreePort.next()));
         var guest = new Member(stranger, "another secret");
@@ -285,7 +285,7 @@ class TcpNetworkTest {
     }
 
     @Test
-    void a_connection_on_which_nothing_comes_any_more_is_closed_by_both_ends_and_dialled_again() throws Exception {
+    void a_silent_connection_is_closed_by_both_ends_and_redialled() throws Exception {
         var direct = address(N1);
         var relay = new Relay(direct.port());
         limits = new MemberLimits(
@@ -384,7 +384,7 @@ class TcpNetworkTest {
     }
 
     @Test
-    void what_is_sent_while_not_connected_is_lost_and_counted() {
+    void a_message_sent_while_disconnected_is_dropped_and_counted() {
         var n0 = newMember(N0);
         n0.send(N1, "", "into the void");
         n0.awaitCount(ServerMetric.MEMBER_MESSAGES_DROPPED, 1);
@@ -421,7 +421,7 @@ class TcpNetworkTest {
     }
 
     @Test
-    void a_listener_that_comes_late_learns_who_is_connected() throws Exception {
+    void a_late_listener_is_notified_of_existing_connections() throws Exception {
         var n0 = newMember(N0);
         newMember(N1);
         assertThat(n0.next()).isEqualTo("connected n1");
@@ -463,7 +463,7 @@ class TcpNetworkTest {
         "ENFORCING, PERMISSIVE",
         "ENFORCING, ENFORCING"
     })
-    void members_find_the_way_that_both_speak(TlsMode first, TlsMode second) throws Exception {
+    void members_with_compatible_tls_modes_connect(TlsMode first, TlsMode second) throws Exception {
         var n0 = newMember(N0, first);
         var n1 = newMember(N1, second);
         assertThat(n0.next()).isEqualTo("connected n1");
@@ -495,7 +495,7 @@ class TcpNetworkTest {
     }
 
     @Test
-    void a_stranger_that_says_garbage_reads_nothing() throws Exception {
+    void a_peer_that_sends_garbage_gets_no_response() throws Exception {
         var n1 = newMember(N1);
         assertThat(hearAsStranger("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.UTF_8)))
                 .isEmpty();
@@ -503,7 +503,7 @@ class TcpNetworkTest {
     }
 
     @Test
-    void a_stranger_that_says_nothing_is_closed_at_the_deadline() throws Exception {
+    void a_peer_that_sends_nothing_is_closed_at_the_handshake_deadline() throws Exception {
         limits = withHandshakeDeadline(Duration.ofMillis(300));
         newMember(N1);
         assertThat(hearAsStranger(new byte[0])).isEmpty();
@@ -520,7 +520,7 @@ class TcpNetworkTest {
     }
 
     @Test
-    void more_strangers_than_allowed_are_closed_at_once() throws Exception {
+    void unauthenticated_connections_above_the_limit_are_closed_at_once() throws Exception {
         var n1 = newMember(N1);
         try (var first =
                         new Socket(InetAddress.getLoopbackAddress(), address(N1).port());
@@ -533,7 +533,7 @@ class TcpNetworkTest {
     }
 
     @Test
-    void a_stranger_that_knows_the_names_gets_a_challenge_and_nothing_else() throws Exception {
+    void a_peer_with_valid_names_and_a_wrong_secret_gets_only_the_challenge() throws Exception {
         newMember(N1);
         var secret = new ClusterSecret("a guess that is wrong".getBytes(StandardCharsets.UTF_8));
         var dialler =

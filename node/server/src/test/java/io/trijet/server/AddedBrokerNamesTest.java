@@ -35,7 +35,7 @@ final class AddedBrokerNamesTest extends ConsoleNode {
     }
 
     @Test
-    void it_waits_for_its_port_and_is_then_served_and_registered() throws Exception {
+    void an_added_broker_name_waits_for_its_port_and_is_then_served_and_registered() throws Exception {
         try (var nameServer = new SmallNameServer(ServerSocketFactory.getDefault())) {
             flags.put("register-with", nameServer.address());
             restart();
@@ -54,7 +54,7 @@ final class AddedBrokerNamesTest extends ConsoleNode {
     }
 
     @Test
-    void it_has_a_vip_channel_also_after_a_restart_and_behind_a_load_balancer() throws Exception {
+    void an_added_broker_name_has_a_vip_channel_also_after_a_restart_and_behind_a_load_balancer() throws Exception {
         var targetsBefore = get("/v1/balancer").body();
         add();
         awaitLeader();
@@ -67,7 +67,7 @@ final class AddedBrokerNamesTest extends ConsoleNode {
     }
 
     @Test
-    void it_is_served_even_if_the_port_of_its_vip_channel_is_taken() throws Exception {
+    void an_added_broker_name_is_served_even_if_the_port_of_its_vip_channel_is_taken() throws Exception {
         try (var _ = new ServerSocket(port - 2, 1, InetAddress.getLoopbackAddress())) {
             add();
             awaitLeader();

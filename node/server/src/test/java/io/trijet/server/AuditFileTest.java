@@ -34,7 +34,7 @@ final class AuditFileTest {
     }
 
     @Test
-    void changes_and_rejections_are_lines_of_a_file_that_strangers_cannot_read() throws Exception {
+    void changes_and_denials_are_written_to_a_file_that_other_users_cannot_read() throws Exception {
         var file = directory.resolve("audit.log");
         AuditFile.open(file, LogFormat.TEXT, RETAINED_BYTES);
         LoggerFactory.getLogger("audit").info("user={} request={}", "ann", "CREATE\nuser=root");
@@ -90,7 +90,7 @@ final class AuditFileTest {
     }
 
     @Test
-    void its_lines_are_json_if_those_of_the_log_are() throws Exception {
+    void audit_lines_are_json_if_the_log_format_is_json() throws Exception {
         var file = directory.resolve("audit.log");
         AuditFile.open(file, LogFormat.JSON, RETAINED_BYTES);
         LoggerFactory.getLogger("audit").info("user={} request={}", "ann", "CREATE");
@@ -98,7 +98,7 @@ final class AuditFileTest {
     }
 
     @Test
-    void one_that_cannot_be_written_is_rejected_before_the_node_starts() {
+    void an_unwritable_audit_file_is_rejected_at_startup() {
         assertThatThrownBy(() -> AuditFile.open(directory.resolve("missing/audit.log"), LogFormat.TEXT, RETAINED_BYTES))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("audit-file");

@@ -108,7 +108,7 @@ final class ClientCertificatesTest {
     /// The first client keeps its TLS sessions, and must not be able to resume them.
     @Test
     @Tag("long")
-    void only_the_issuers_that_are_trusted_now_count() throws Exception {
+    void a_changed_trust_file_replaces_the_trusted_issuers_without_a_restart() throws Exception {
         var otherIssuer = directory.resolve("other");
         var issued = Issuer.in(otherIssuer).issue("other", List.of("localhost"), 1);
         var files = new CertificateFiles(
@@ -140,7 +140,7 @@ final class ClientCertificatesTest {
     @ParameterizedTest
     @Tag("long")
     @ValueSource(strings = {"none", "optional"})
-    void the_exemption_admits_only_grpc_over_tls(String clientAuth) throws Exception {
+    void the_grpc_exemption_from_client_certificates_admits_only_grpc_over_tls(String clientAuth) throws Exception {
         try (var node = start(Map.of("grpc-tls-client-auth", clientAuth))) {
             awaitServed(node, known());
 

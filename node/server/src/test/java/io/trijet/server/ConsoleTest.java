@@ -18,7 +18,7 @@ class ConsoleTest extends ConsoleNode {
     private static final Path SHAPES = Path.of("src", "test", "resources", "io", "trijet", "server", "answers.txt");
 
     @Test
-    void a_browser_is_led_to_the_page_and_a_program_still_gets_the_links() throws Exception {
+    void the_root_path_redirects_a_browser_to_the_console_and_gives_a_program_the_links() throws Exception {
         var page = client.send(request("/").header("Accept", "text/html").build(), BodyHandlers.ofString());
         assertThat(page.statusCode()).isEqualTo(303);
         assertThat(page.headers().firstValue("location")).contains("/console");
@@ -31,7 +31,7 @@ class ConsoleTest extends ConsoleNode {
     }
 
     @Test
-    void who_logs_in_comes_back_to_the_view_and_to_no_other_place() throws Exception {
+    void a_log_in_redirects_only_to_a_console_view() throws Exception {
         assertThat(get("/login?view=" + encoded("#/messages?topic=T")).headers().firstValue("location"))
                 .contains("/console#/messages?topic=T");
         for (var elsewhere : new String[] {"", "?view=//example.org", "?view=" + encoded("#/x\r\nSet-Cookie: a=b")})
@@ -41,7 +41,7 @@ class ConsoleTest extends ConsoleNode {
     }
 
     @Test
-    void messages_are_found_by_place_by_key_and_by_time() throws Exception {
+    void messages_are_found_by_id_by_key_and_by_time() throws Exception {
         var id = sendMessage("T", 0, "KEYS\u0001order-1 x\u0002UNIQ_KEY\u0001U1\u0002", "<b>bold</b>");
         sendMessage("T", 1, "KEYS\u0001order-2\u0002", "second");
         Awaitility.await()
@@ -89,7 +89,7 @@ class ConsoleTest extends ConsoleNode {
     }
 
     @Test
-    void a_dead_letter_is_sent_again_once_to_its_group_alone() throws Exception {
+    void a_dead_letter_is_redriven_once_and_only_to_its_group() throws Exception {
         deadLetter("poison");
         Awaitility.await()
                 .atMost(Duration.ofSeconds(60))
@@ -120,7 +120,7 @@ class ConsoleTest extends ConsoleNode {
     }
 
     @Test
-    void what_cannot_be_sent_again_is_rejected_and_says_why() throws Exception {
+    void an_invalid_redrive_is_rejected_with_the_reason() throws Exception {
         var id = sendMessage("T", 0, "", "alive");
         assertThat(sendAgain("g", id, 0).statusCode()).as("no dead letter").isEqualTo(404);
         assertThat(sendAgain("g", "x", 0).statusCode()).isEqualTo(400);
@@ -137,7 +137,7 @@ class ConsoleTest extends ConsoleNode {
     }
 
     @Test
-    void topics_consumers_and_members_are_reported_with_what_is_known() throws Exception {
+    void the_console_api_reports_topics_consumers_and_members() throws Exception {
         deadLetter("poison");
         sendMessage("T", 0, "", "unread");
         ask(

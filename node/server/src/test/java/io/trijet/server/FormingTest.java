@@ -141,7 +141,7 @@ class FormingTest {
     }
 
     @Test
-    void nodes_that_were_formatted_one_by_one_form_a_cluster_and_take_back_a_lost_disk() throws Exception {
+    void separately_formatted_nodes_form_a_cluster_and_readmit_a_node_with_a_new_disk() throws Exception {
         for (int i = 0; i < COUNT; i++) format(i);
         var first = start(0);
         Awaitility.await()

@@ -96,7 +96,7 @@ final class HttpsNodeTest {
     }
 
     @Test
-    void probes_need_no_certificate_where_clients_do() throws Exception {
+    void http_probes_need_no_certificate_although_broker_clients_do() throws Exception {
         configure();
         flags.put("tls-client-auth", "require");
         flags.put("tls-trust", issuer());
@@ -105,7 +105,7 @@ final class HttpsNodeTest {
     }
 
     @Test
-    void callers_show_one_where_that_is_wanted_and_others_are_notified() throws Exception {
+    void a_caller_without_a_required_certificate_is_rejected_with_the_remedy() throws Exception {
         configure();
         flags.put("http-tls-client-auth", "require");
         flags.put("tls-trust", issuer());
@@ -140,7 +140,7 @@ final class HttpsNodeTest {
     }
 
     @Test
-    void a_backup_finds_it_from_its_configuration() throws Exception {
+    void a_backup_reaches_an_https_node_from_its_configuration_file() throws Exception {
         configure();
         var lines = flags.entrySet().stream().map(flag -> flag.getKey() + " = " + flag.getValue());
         var file = Files.write(directory.resolve("node.conf"), lines.toList());
@@ -159,7 +159,7 @@ final class HttpsNodeTest {
     }
 
     @Test
-    void it_answers_clients_that_check_it_and_takes_a_new_certificate_while_it_runs() throws Exception {
+    void the_https_port_serves_verifying_clients_and_reloads_its_certificate() throws Exception {
         configure();
         var values = Configuration.load(null, Map.of(), flags);
         var data = DataDirectoryCheck.of(values);

@@ -33,7 +33,7 @@ class LastFailureTest {
     }
 
     @Test
-    void the_next_run_reports_why_the_last_one_ended_until_the_node_is_stopped_in_order() throws IOException {
+    void the_last_failure_is_reported_until_a_clean_shutdown_clears_it() throws IOException {
         assertThat(LastFailure.in(data)).isEmpty();
         try (var file = FailureFile.open(data)) {
             assertThat(LastFailure.in(data)).isEmpty();
@@ -61,7 +61,7 @@ class LastFailureTest {
     }
 
     @Test
-    void what_the_program_found_out_itself_is_no_failure_of_the_disk() {
+    void an_internal_error_is_not_classified_as_a_disk_failure() {
         var diverged = new UncheckedIOException("cannot go on", new IOException("the log of n1 goes on differently"));
         assertThat(LastFailure.of(diverged, NOW).isOfDisk()).isFalse();
         assertThat(LastFailure.of(new IllegalStateException("a fault"), NOW).isOfDisk())
@@ -69,14 +69,14 @@ class LastFailureTest {
     }
 
     @Test
-    void a_node_that_left_no_reason_had_a_disk_that_did_not_take_it_or_was_killed() {
+    void without_a_recorded_reason_the_exit_code_distinguishes_a_disk_failure_from_a_kill() {
         assertThat(LastFailure.ofExit(Exit.INTERNAL, NOW).isOfDisk()).isTrue();
         assertThat(LastFailure.ofExit(137, NOW).isOfDisk()).isFalse();
         assertThat(LastFailure.ofExit(137, NOW).warning()).contains("killed or crashed, exit code 137");
     }
 
     @Test
-    void a_damaged_line_says_nothing() {
+    void a_damaged_line_yields_no_failure() {
         assertThat(LastFailure.parse("yesterday disk broken")).isEmpty();
         assertThat(LastFailure.parse("\0\0\0")).isEmpty();
     }

@@ -18,7 +18,7 @@ final class LogLevelTest {
     }
 
     @Test
-    void a_node_that_logs_errors_only_still_reports_who_changed_what() throws Exception {
+    void audit_lines_are_logged_at_log_level_error() throws Exception {
         use(Map.of());
         assertThat(reports("io.trijet")).isTrue();
         try {

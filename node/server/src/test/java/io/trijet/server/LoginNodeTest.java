@@ -80,7 +80,7 @@ final class LoginNodeTest {
     }
 
     @Test
-    void a_person_may_do_what_the_roles_permit_that_the_provider_names() throws Exception {
+    void a_person_gets_the_permissions_of_the_roles_that_the_provider_names() throws Exception {
         for (var key : new String[] {"broker-listen", "member-listen", "namesrv-listen", "http-listen"})
             flags.put(key, "127.0.0.1:" + FreePort.next());
         var provider = new SpringProvider(

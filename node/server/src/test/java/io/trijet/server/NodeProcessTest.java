@@ -107,7 +107,7 @@ class NodeProcessTest {
 
     @Test
     @Tag("long")
-    void a_ready_node_has_shaken_hands_before_its_first_tls_client() throws Exception {
+    void a_ready_node_has_warmed_up_tls_before_its_first_client() throws Exception {
         ready();
 
         assertThat(Files.readString(directory.resolve("classes.log")))

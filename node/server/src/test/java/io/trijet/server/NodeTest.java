@@ -234,7 +234,7 @@ class NodeTest {
     }
 
     @Test
-    void the_log_of_a_stopped_node_is_listed_checked_and_indexed_anew() throws Exception {
+    void the_log_of_a_stopped_node_can_be_dumped_verified_and_reindexed() throws Exception {
         try (var socket = connect("broker-listen")) {
             assertThat(send(socket, "the message itself").code()).isZero();
         }
@@ -310,7 +310,7 @@ class NodeTest {
     }
 
     @Test
-    void the_node_says_who_it_is_and_how_it_stands() throws Exception {
+    void the_node_reports_its_identity_role_and_replication_state() throws Exception {
         var page = json("/v1/node");
         assertThat(page.path("node").asString()).isEqualTo("n0");
         assertThat(page.path("role").asString()).isEqualTo("leader");
@@ -326,7 +326,7 @@ class NodeTest {
     }
 
     @Test
-    void what_was_sent_shows_in_topics_queues_and_metrics() throws Exception {
+    void a_sent_message_shows_in_topics_queues_and_metrics() throws Exception {
         try (var socket = connect("broker-listen")) {
             assertThat(send(socket, "counted").code()).isZero();
         }
@@ -399,14 +399,14 @@ class NodeTest {
     }
 
     @Test
-    void a_single_node_that_leads_already_says_so_when_promoted() throws Exception {
+    void promoting_a_single_node_that_already_leads_returns_a_json_response() throws Exception {
         var response = post("/v1/promote", "application/json", "{\"group\":\"broker-a\"}");
         assertThat(response.statusCode()).as(response.body()).isIn(200, 409);
         assertThat(JSON.readTree(response.body()).isObject()).isTrue();
     }
 
     @Test
-    void a_transfer_that_cannot_be_is_rejected_with_the_reason() throws Exception {
+    void an_invalid_transfer_is_rejected_with_the_reason() throws Exception {
         var rejected = post("/v1/transfer", "application/json", "{\"to\":\"n1\"}");
         assertThat(rejected.statusCode()).as(rejected.body()).isEqualTo(409);
         assertThat(JSON.readTree(rejected.body()).path("detail").asString()).isNotEmpty();
@@ -417,7 +417,7 @@ class NodeTest {
     }
 
     @Test
-    void the_node_reports_how_it_came_to_lead() throws Exception {
+    void the_node_reports_its_leadership_changes() throws Exception {
         var changes = json("/v1/replication").at("/groups/0/changes");
         assertThat(changes.valueStream().map(change -> change.path("change").asString()))
                 .endsWith("leads", "safe");
@@ -425,7 +425,7 @@ class NodeTest {
     }
 
     @Test
-    void garbage_on_the_broker_port_harms_nobody_else() throws Exception {
+    void malformed_input_on_the_broker_port_closes_only_its_own_connection() throws Exception {
         try (var good = connect("broker-listen");
                 var bad = connect("broker-listen")) {
             var header = "{not json".getBytes(StandardCharsets.UTF_8);
@@ -442,7 +442,7 @@ class NodeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"http-listen", "member-listen", "broker-listen", "namesrv-listen"})
-    void a_port_in_use_is_named_in_a_sentence(String key) throws Exception {
+    void a_port_in_use_is_named_in_the_error(String key) throws Exception {
         var taken = flags.get(key);
         flags.put("data", directory.resolve("other").toString());
         for (var other : new String[] {"broker-listen", "member-listen", "namesrv-listen", "http-listen"}) {
@@ -491,7 +491,7 @@ class NodeTest {
     }
 
     @Test
-    void callers_that_stop_in_the_middle_of_a_request_keep_nobody_from_the_control_api() throws Exception {
+    void stalled_requests_do_not_block_the_control_api() throws Exception {
         var open = new ArrayList<Socket>();
         for (int i = 0; i < ControlApi.MAX_CONNECTIONS; i++) {
             var socket = connect("http-listen");
@@ -508,7 +508,7 @@ class NodeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/health/live", "/health/ready", "/metrics", "/v1/node", "/v1/topics", "/v1/nothing"})
-    void a_head_is_answered_wherever_a_get_is(String path) throws Exception {
+    void a_head_request_gets_the_status_and_content_type_of_a_get(String path) throws Exception {
         var head = HttpRequest.newBuilder(uri(path)).HEAD().build();
         var answer = client.send(head, BodyHandlers.ofString());
         assertThat(answer.statusCode()).isEqualTo(get(path).statusCode());
@@ -649,7 +649,7 @@ class NodeTest {
     }
 
     @Test
-    void a_placeholder_is_neither_the_first_users_secret_nor_that_of_a_new_cluster() throws Exception {
+    void format_rejects_a_placeholder_as_the_first_users_or_the_clusters_secret() throws Exception {
         var file = Files.createFile(
                 directory.resolve("secret"),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 final class ProcessCommandTest {
     @Test
-    void the_child_is_the_same_program_without_a_watchdog_that_ends_with_its_parent() {
+    void the_child_command_drops_the_watchdog_option_and_stops_with_its_parent() {
         var own =
                 List.of("java", "@server.args", "Main", "server", "--watchdog", "-c", "a b.conf", "-D", "cluster=", "");
         assertThat(ProcessCommand.asChild("/jdk/bin/java", own))
@@ -26,7 +26,7 @@ final class ProcessCommandTest {
     }
 
     @Test
-    void a_parent_that_itself_ends_with_its_parent_says_so_once() {
+    void the_stop_with_parent_option_is_not_duplicated() {
         var own = List.of("java", "Main", "server", "--stop-with-parent", "--watchdog", "");
         assertThat(ProcessCommand.asChild("java", own)).containsExactly("java", "Main", "server", "--stop-with-parent");
     }

@@ -161,7 +161,7 @@ final class RegistrationsTest {
     }
 
     @Test
-    void the_name_of_another_clusters_broker_is_not_taken() throws Exception {
+    void a_broker_name_that_another_cluster_has_registered_is_not_overwritten() throws Exception {
         nameServer.put(NAME, 0, "127.0.0.1:1");
         start();
         Awaitility.await("the refusal to be told")

@@ -204,7 +204,7 @@ final class TeamAccessTest {
             nobody | /v1/console/reset | {'consumer':'g','queues':[{'topic':'%DLQ%h','group':'broker-a','queue':0,'to':0}]}
             nobody | /v1/console/quota | {'who':'group:g','limits':{'out':'1/s'}}
             """)
-    void exactly_these_users_are_served(String served, String path, @Nullable String body) throws Exception {
+    void each_route_serves_exactly_the_permitted_users(String served, String path, @Nullable String body) throws Exception {
         UnaryOperator<String> withIds = text -> text.replace("LETTER_G", letters.getOrDefault("g", ""))
                 .replace("LETTER_H", letters.getOrDefault("h", ""))
                 .replace("MESSAGE", message);
@@ -216,7 +216,7 @@ final class TeamAccessTest {
     }
 
     @Test
-    void events_say_who_did_it_also_before_a_restart_and_have_no_secret() throws Exception {
+    void events_name_their_user_also_across_a_restart_and_contain_no_secret() throws Exception {
         assertThat(ask("lead", "/v1/console/pause", "{'consumer':'g','paused':true}")
                         .statusCode())
                 .isEqualTo(200);

@@ -46,7 +46,7 @@ class LivenessProbeTest {
     }
 
     @Test
-    void a_node_whose_http_port_is_full_still_notifies_its_watchdog_that_it_lives() throws Exception {
+    void the_liveness_socket_works_while_the_http_port_is_full() throws Exception {
         var isAlive = new AtomicBoolean(true);
         try (var socket = LivenessSocket.listen(data, isAlive::get)) {
             assertThat(socket).isNotNull();
@@ -79,7 +79,7 @@ class LivenessProbeTest {
     }
 
     @Test
-    void a_process_that_accepts_and_says_nothing_does_not_live() throws Exception {
+    void a_process_that_accepts_but_does_not_respond_is_not_live() throws Exception {
         try (var hung = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             hung.bind(UnixDomainSocketAddress.of(data.resolve(LivenessSocket.NAME)));
             assertThat(probe.isLive(data, full(), SHORT)).isFalse();
@@ -88,7 +88,7 @@ class LivenessProbeTest {
     }
 
     @Test
-    void a_new_start_takes_the_place_of_a_socket_that_was_left() throws Exception {
+    void a_stale_socket_file_is_replaced_at_startup() throws Exception {
         try (var left = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             left.bind(UnixDomainSocketAddress.of(data.resolve(LivenessSocket.NAME)));
         }

@@ -35,7 +35,7 @@ final class ProcessorWaitTest {
     }
 
     @Test
-    void one_that_runs_all_the_time_or_stands_still_is_not() throws IOException {
+    void a_node_that_runs_or_idles_without_waiting_for_cpu_is_not_starved() throws IOException {
         var waits = new ProcessorWait(processes);
         thread(1, 0, 50);
         waits.isStarved(NODE, 0);
@@ -45,7 +45,7 @@ final class ProcessorWaitTest {
     }
 
     @Test
-    void what_was_seen_before_an_answer_counts_no_more() throws IOException {
+    void forgetting_a_node_discards_its_earlier_samples() throws IOException {
         var waits = new ProcessorWait(processes);
         thread(1, 0, 0);
         waits.isStarved(NODE, 0);
@@ -55,7 +55,7 @@ final class ProcessorWaitTest {
     }
 
     @Test
-    void nobody_is_starved_where_the_kernel_does_not_count() throws IOException {
+    void no_node_counts_as_starved_without_scheduler_statistics() throws IOException {
         var waits = new ProcessorWait(processes);
         assertThat(waits.isStarved(NODE, 0)).isFalse();
         Files.createDirectories(processes.resolve("77/task/1"));

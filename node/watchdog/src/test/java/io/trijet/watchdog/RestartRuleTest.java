@@ -29,7 +29,7 @@ final class RestartRuleTest {
 
     @ParameterizedTest
     @CsvSource({"9999, true", "10000, false"})
-    void ten_seconds_are_a_life(long livedMillis, boolean isQuick) {
+    void an_exit_within_ten_seconds_counts_as_a_quick_failure(long livedMillis, boolean isQuick) {
         assertThat(RestartRule.isQuick(Duration.ofMillis(livedMillis).toNanos()))
                 .isEqualTo(isQuick);
     }

@@ -53,7 +53,7 @@ final class WatchdogRuleTest {
                 "m0 m0 m0 +10 m1 m1 m1 | --K--K",
                 "m0 m1 m0 m1 m0 m1 | ----K-",
             })
-    void three_missed_probes_mean_hung_and_few_are_put_down(String probes, String verdicts) {
+    void a_node_is_killed_after_three_missed_probes_and_kills_are_limited(String probes, String verdicts) {
         var rule = rule(1);
         rule.mustKill("n0", Probe.ANSWERED, 0);
         rule.mustKill("n1", Probe.ANSWERED, 0);
@@ -71,7 +71,7 @@ final class WatchdogRuleTest {
     }
 
     @Test
-    void a_starved_node_that_answers_nothing_for_half_a_minute_is_put_down_after_all() {
+    void a_starved_node_is_killed_after_half_a_minute_without_a_response() {
         var rule = rule(1);
         rule.mustKill("n0", Probe.ANSWERED, 0);
         for (int probes = 1; probes < 100; probes++)

@@ -48,7 +48,7 @@ final class WatchdogTest {
     }
 
     @Test
-    void it_kills_the_hung_node_spares_the_starting_one_and_ends_when_closed() throws Exception {
+    void the_watchdog_kills_a_hung_node_spares_a_starting_one_and_ends_when_closed() throws Exception {
         var nodes = new ScriptedNodes();
         try (var _ = Watchdog.start(nodes)) {
             assertThat(nodes.firstKilled.get()).isEqualTo(HUNG);

@@ -65,7 +65,7 @@ class AnswerJsonTest {
     }
 
     @Test
-    void each_answer_is_read_as_it_was_written() throws Exception {
+    void every_response_record_survives_json_encoding() throws Exception {
         for (var type : records()) {
             var answer = filled(type);
             var json = AnswerJson.MAPPER.writeValueAsString(answer);
@@ -74,7 +74,7 @@ class AnswerJsonTest {
     }
 
     @Test
-    void what_an_older_server_does_not_report_is_empty_and_what_a_newer_one_reports_is_passed_over() throws Exception {
+    void missing_fields_are_empty_and_unknown_fields_are_ignored() throws Exception {
         for (var type : records()) {
             var read = AnswerJson.MAPPER.readValue("{\"fieldOfTomorrow\":[{}]}", type);
             for (var component : type.getRecordComponents())

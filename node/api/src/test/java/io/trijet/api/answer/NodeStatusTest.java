@@ -15,7 +15,7 @@ class NodeStatusTest {
                     + "\"shutBecause\":null,\"addresses\":{\"http\":\"127.0.0.1:8071\"},\"members\":{\"n1\":\"10.0.0.2\"},\"refusedSends\":{\"other\":3}}";
 
     @Test
-    void it_is_written_as_it_was_read() {
+    void a_node_status_is_written_back_unchanged() {
         var mapper = JsonMapper.builder().build();
         var status = NodeStatus.of(mapper.readTree(ANSWER)).orElseThrow();
         assertThat(status.acceptsClients()).isTrue();
@@ -24,7 +24,7 @@ class NodeStatusTest {
     }
 
     @Test
-    void what_is_missing_is_empty_and_what_is_no_node_is_nothing() {
+    void missing_fields_are_empty_and_json_without_a_node_is_no_status() {
         var mapper = JsonMapper.builder().build();
         var status =
                 NodeStatus.of(mapper.readTree("{\"node\":\"n0\",\"more\":1}")).orElseThrow();

@@ -588,7 +588,7 @@ final class GrpcPortTest {
 
     @Test
     @Tag("long")
-    void of_two_clients_with_waiting_requests_only_the_one_that_holds_most_has_some_rejected() throws Exception {
+    void only_the_client_with_the_most_waiting_requests_has_some_rejected() throws Exception {
         int room = TransportRig.UNFINISHED_BYTES / 2 / GrpcConnection.WINDOW_BYTES;
         var modest = send(rig.connect(), 5, LARGE);
         await().atMost(PATIENCE).until(() -> arrived.size() == 2);

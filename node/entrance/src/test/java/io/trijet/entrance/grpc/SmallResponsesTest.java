@@ -123,7 +123,7 @@ final class SmallResponsesTest {
     }
 
     @Test
-    void they_wait_for_the_window_of_the_connection() throws Exception {
+    void responses_wait_for_the_flow_control_window_of_the_connection() throws Exception {
         greet(INITIAL_WINDOW_SIZE, DEFAULT_WINDOW_SIZE);
         call();
         int one = readData();
@@ -136,7 +136,7 @@ final class SmallResponsesTest {
     }
 
     @Test
-    void they_wait_for_the_window_of_their_stream() throws Exception {
+    void responses_wait_for_the_flow_control_window_of_their_stream() throws Exception {
         greet(INITIAL_WINDOW_SIZE, 100);
         call();
 
@@ -154,7 +154,7 @@ final class SmallResponsesTest {
     }
 
     @Test
-    void each_has_literal_headers_then_data_then_trailers() throws Exception {
+    void each_response_has_literal_headers_then_data_then_trailers() throws Exception {
         greet(INITIAL_WINDOW_SIZE, DEFAULT_WINDOW_SIZE);
         for (int i = 0; i < 2; i++) {
             call();

@@ -78,7 +78,7 @@ final class HealthPortTest {
     }
 
     @Test
-    void a_check_may_use_any_host_name_and_any_method_that_only_reads() throws IOException {
+    void a_check_may_use_any_host_name_and_any_read_only_method() throws IOException {
         for (var method : List.of("GET", "HEAD", "OPTIONS"))
             assertThat(ask(method + " /u%70;a=b?c=d HTTP/1.1\r\nHost: balancer:10911\r\n\r\n"))
                     .isEqualTo(UP);

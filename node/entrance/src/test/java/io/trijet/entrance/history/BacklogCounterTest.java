@@ -72,7 +72,7 @@ class BacklogCounterTest {
     }
 
     @Test
-    void only_a_group_that_should_move_and_does_not_is_stuck() {
+    void only_a_group_with_lag_and_no_progress_is_stuck_unless_it_is_paused() {
         var before = Map.of("stuck", 10L, "slow", 10L, "done", 100L, "paused", 10L, "moved-on", 10L);
         var after = new HashMap<>(before);
         after.put("slow", 11L);

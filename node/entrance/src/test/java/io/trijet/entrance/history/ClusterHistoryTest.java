@@ -40,7 +40,7 @@ class ClusterHistoryTest {
     }
 
     @Test
-    void it_survives_a_restart_that_tore_its_last_line() throws IOException {
+    void the_history_survives_a_restart_with_a_torn_last_line() throws IOException {
         var before = new ClusterHistory(data);
         before.add(sample(NOW - 20_000, 1, 0));
         before.add("n1", saw("one", "two"));
@@ -58,7 +58,7 @@ class ClusterHistoryTest {
     }
 
     @Test
-    void a_disk_that_fails_costs_nothing_once_it_works_again() throws IOException {
+    void samples_are_kept_during_a_disk_failure_and_written_afterwards() throws IOException {
         var later = data.resolve("later");
         var history = new ClusterHistory(later);
         history.add(sample(NOW - 20_000, 1, 0));
@@ -82,7 +82,7 @@ class ClusterHistoryTest {
     }
 
     @Test
-    void what_several_nodes_saw_is_one_event_and_what_happened_twice_is_two() {
+    void an_event_seen_by_several_nodes_is_merged_and_a_repeated_one_is_not() {
         var history = new ClusterHistory(data);
         for (var node : List.of("n1", "n0"))
             history.add(node, saw("n2 does not answer", "n2 answers again", "n2 does not answer"));
@@ -93,7 +93,7 @@ class ClusterHistoryTest {
     }
 
     @Test
-    void a_long_time_has_fewer_points_that_keep_the_peaks() {
+    void a_long_time_range_is_downsampled_and_keeps_its_peaks() {
         var history = new ClusterHistory(data);
         history.add(sample(NOW - 20_000, 10, 900));
         history.add(sample(NOW - 10_000, 30, 5));

@@ -32,7 +32,7 @@ class SamplerTest {
     }
 
     @Test
-    void a_sample_has_what_came_since_the_one_before() {
+    void a_sample_covers_the_interval_since_the_previous_one() {
         next(leader("a", 1, 500, Map.of(9_000L, 500L)), leader("b", 1, 0, Map.of()));
 
         assertThat(next(leader("a", 1, 598, Map.of(1_000L, 98L, 9_000L, 500L)), leader("b", 1, 2, Map.of(64_000L, 2L))))
@@ -46,7 +46,7 @@ class SamplerTest {
     }
 
     @Test
-    void without_a_leader_or_after_its_restart_nothing_looks_like_a_drop() {
+    void rates_are_unknown_without_a_leader_or_after_its_restart() {
         next(leader("a", 1, 500, Map.of()), leader("b", 1, 500, Map.of()));
         var restarted = next(leader("a", 1, 600, Map.of()), leader("b", 2, 3, Map.of()));
         var leaderless = next(leader("a", 1, 700, Map.of()));

@@ -133,7 +133,7 @@ class ApiViewsTest {
     }
 
     @Test
-    void a_follower_reports_how_far_itself_and_the_leader_are_and_not_what_it_once_learned_of_others() {
+    void a_follower_reports_only_its_own_and_the_leaders_positions() {
         var leader = new NodeId("n1");
         var other = new NodeId("n2");
         var replicas = List.of(replica(SELF), replica(leader), replica(other));
@@ -159,7 +159,7 @@ class ApiViewsTest {
     }
 
     @Test
-    void a_topic_has_the_messages_of_its_queues_in_all_groups() {
+    void a_topics_message_count_is_summed_over_all_shards() {
         assertThat(ApiViews.topics(view()))
                 .extracting(TopicRow::topic, TopicRow::messages)
                 .containsExactly(tuple("A", 13L), tuple("B", 7L));
@@ -170,7 +170,7 @@ class ApiViewsTest {
     }
 
     @Test
-    void the_biggest_topics_come_first_if_that_is_asked_and_page_by_page() {
+    void topics_can_be_sorted_by_message_count_and_paged() {
         assertThat(topics(new ListPart("", "-messages", 0, 1)).topics())
                 .extracting(TopicRow::topic)
                 .containsExactly("A");
@@ -186,7 +186,7 @@ class ApiViewsTest {
     }
 
     @Test
-    void the_size_of_a_topic_is_reported_once_all_broker_names_know_that_of_their_messages() {
+    void a_topics_size_is_reported_once_all_shards_know_its_average_message_size() {
         assertThat(ApiViews.topics(view())).extracting(TopicRow::bytes).containsOnly(Optional.empty());
         averages = Map.of("A", 100, "B", 1000);
         assertThat(ApiViews.topics(view()))

@@ -64,7 +64,7 @@ final class ChecksumRouteTest {
     }
 
     @Test
-    void a_late_answer_comes_behind_empty_lines() throws Exception {
+    void a_slow_response_is_kept_alive_with_empty_lines() throws Exception {
         try (var socket = asked()) {
             var caller = caller();
             assertThat(read(socket.getInputStream(), "\r\n\r\n")).contains("200 OK", "application/json");
@@ -103,7 +103,7 @@ final class ChecksumRouteTest {
 
     /// What was sent so far is no document, so it must not look like a whole answer.
     @Test
-    void a_rejection_that_comes_late_breaks_the_answer_off() throws Exception {
+    void a_late_rejection_aborts_the_response() throws Exception {
         try (var socket = asked()) {
             var caller = caller();
             read(socket.getInputStream(), "1\r\n\n\r\n");

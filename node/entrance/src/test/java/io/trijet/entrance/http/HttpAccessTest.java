@@ -16,7 +16,7 @@ class HttpAccessTest {
         "'', false",
         "application/x-www-form-urlencoded, false",
     })
-    void only_json_changes_anything(String type, boolean isJson) {
+    void only_a_json_content_type_is_accepted_for_changes(String type, boolean isJson) {
         assertThat(HttpAccess.isJson(type)).isEqualTo(isJson);
     }
 }

@@ -91,7 +91,7 @@ class LagCausesTest {
     }
 
     @Test
-    void a_group_that_keeps_up_has_no_cause() {
+    void a_group_that_keeps_up_has_no_lag_cause() {
         isLate = false;
         assertThat(kinds(pulled(0, "a", false, 0), pulled(50, "b", true, STUCK - 1)))
                 .isEmpty();
@@ -100,7 +100,7 @@ class LagCausesTest {
     }
 
     @Test
-    void only_the_client_whose_queue_stands_is_named() {
+    void only_the_client_whose_queue_is_stuck_is_named() {
         assertThat(causes(pulled(50, "a", false, STUCK - 1), pulled(50, "b", false, STUCK)))
                 .containsExactly(new LagCause(
                         "client-stuck",
@@ -110,7 +110,7 @@ class LagCausesTest {
     }
 
     @Test
-    void a_queue_in_order_is_blocked_by_its_first_message() {
+    void an_ordered_queue_is_reported_as_blocked_by_its_first_message() {
         assertThat(causes(pulled(50, "a", true, STUCK)))
                 .singleElement()
                 .satisfies(cause -> assertThat(cause.text()).contains("in order", "offset 7", "49 more"));
@@ -154,7 +154,7 @@ class LagCausesTest {
     }
 
     @Test
-    void otherwise_the_rates_decide_if_they_are_known() {
+    void without_another_cause_the_rates_decide_between_too_slow_and_catching_up() {
         assertThat(kinds(pulled(50, "a", false, 0))).containsExactly("too-slow");
         rates = Optional.of(new LagCauses.Rates(10, 40));
         assertThat(kinds(pulled(50, "a", false, 0))).containsExactly("catching-up");
@@ -163,7 +163,7 @@ class LagCausesTest {
     }
 
     @Test
-    void no_consumer_and_a_pause_explain_everything() {
+    void a_missing_consumer_or_a_pause_is_reported_as_the_only_cause() {
         clients = List.of();
         assertThat(kinds(pulled(50, "", false, STUCK))).containsExactly("no-consumer");
         isPaused = true;

@@ -25,7 +25,7 @@ final class LargeAnswersTest {
     }
 
     @Test
-    void one_request_above_the_limit_is_rejected_and_a_failed_one_gives_its_turn_back() {
+    void a_request_above_the_limit_is_rejected_and_a_failed_one_releases_its_permit() {
         assertThatThrownBy(() -> during(3, MESSAGES, served::incrementAndGet))
                 .isInstanceOfSatisfying(
                         Problem.class, problem -> assertThat(problem.status()).isEqualTo(429));
@@ -34,7 +34,7 @@ final class LargeAnswersTest {
     }
 
     @Test
-    void a_full_kind_of_route_delays_no_other() {
+    void a_route_kind_at_its_limit_does_not_block_other_kinds() {
         during(
                 4,
                 "/v1/backup/records",

@@ -24,7 +24,7 @@ final class OwnHostNamesTest {
     }
 
     @Test
-    void its_names_may_have_the_domains_in_which_this_machine_looks_names_up() {
+    void own_host_names_are_extended_with_the_dns_search_domains() {
         var pod = "search default.svc.cluster.local svc.cluster.local cluster.local\nnameserver 10.96.0.10\n";
         assertThat(OwnHostNames.withDomains(Set.of("trijet-0.trijet"), pod))
                 .contains("trijet-0.trijet", "trijet-0.trijet.default.svc.cluster.local");

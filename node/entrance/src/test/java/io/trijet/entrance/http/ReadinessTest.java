@@ -81,7 +81,7 @@ class ReadinessTest {
     }
 
     @Test
-    void a_ready_node_says_what_it_rejects_all_the_same() {
+    void a_ready_node_reports_its_rejections_as_notes() {
         rejections = List.of(new Rejection(Rejection.Kind.SENDS, "the disk is full"));
         var health = Health.of(reasons(), Optional.of(view()), List.of("the certificate expires"));
         assertThat(health.isReady()).isTrue();
@@ -96,13 +96,13 @@ class ReadinessTest {
     }
 
     @Test
-    void one_that_still_recovers_is_not() {
+    void a_node_that_is_recovering_its_log_is_not_ready() {
         assertThat(Readiness.reasons(Optional.empty(), Set.of(), Optional.empty()))
                 .containsExactly("the log is being recovered: wait");
     }
 
     @Test
-    void one_that_has_not_been_in_sync_since_its_start_is_not_and_says_how_much_is_missing() {
+    void a_node_that_has_not_caught_up_since_its_start_is_not_ready_and_reports_its_lag() {
         hasCaughtUp = false;
         assertThat(reasons())
                 .singleElement()
@@ -111,7 +111,7 @@ class ReadinessTest {
     }
 
     @Test
-    void an_election_changes_nothing_until_it_takes_too_long() {
+    void a_node_stays_ready_during_an_election_until_that_takes_too_long() {
         leader = Optional.empty();
         assertThat(reasons()).isEmpty();
         leaderless = Set.of("broker-a");
@@ -119,7 +119,7 @@ class ReadinessTest {
     }
 
     @Test
-    void without_a_leader_only_nodes_that_are_silent_are_said_to_be_missing() {
+    void without_a_leader_only_unreachable_nodes_are_reported_as_missing() {
         leader = Optional.empty();
         leaderless = Set.of("broker-a");
         assertThat(reasons())
@@ -135,14 +135,14 @@ class ReadinessTest {
     }
 
     @Test
-    void before_the_first_leader_nobody_is_ready() {
+    void a_node_is_not_ready_before_the_first_leader_is_elected() {
         leader = Optional.empty();
         hasCaughtUp = false;
         assertThat(reasons()).singleElement().asString().contains("broker-a has no leader");
     }
 
     @Test
-    void learners_among_themselves_are_not_asked_to_delete_what_another_node_may_need() {
+    void a_learner_without_a_leader_advises_against_deleting_any_data_directory() {
         leader = Optional.empty();
         hasCaughtUp = false;
         role = "learner";
@@ -154,7 +154,7 @@ class ReadinessTest {
     }
 
     @Test
-    void a_node_that_only_follows_says_who_votes() {
+    void a_learner_without_a_leader_names_the_voters_to_start() {
         leader = Optional.empty();
         hasCaughtUp = false;
         role = "learner";
@@ -163,7 +163,7 @@ class ReadinessTest {
     }
 
     @Test
-    void where_nobody_is_elected_an_operator_is_asked_to_promote() {
+    void without_elections_a_missing_leader_comes_with_advice_to_promote() {
         mode = ReplicationMode.ASYNC;
         leader = Optional.empty();
         leaderless = Set.of("broker-a");
@@ -171,7 +171,7 @@ class ReadinessTest {
     }
 
     @Test
-    void who_rejects_clients_or_was_drained_is_not_ready() {
+    void a_node_that_rejects_clients_or_is_drained_is_not_ready() {
         isServing = false;
         assertThat(reasons()).singleElement().asString().contains("does not serve");
         portTrouble = Optional.of("the port is taken");

@@ -25,7 +25,7 @@ class ResetPlannerTest {
         "40, 70, 100, 100, 30, 0",
         "40, 70, 0, 70, 0, 0",
     })
-    void it_counts_only_messages_that_the_queue_has(
+    void a_reset_plan_counts_only_messages_that_the_queue_still_has(
             long consumed, long first, long wanted, long to, long skipped, long repeated) {
         assertThat(ResetPlanner.of(
                         QUEUE,
@@ -37,7 +37,7 @@ class ResetPlannerTest {
     }
 
     @Test
-    void retries_are_moved_only_by_their_name() {
+    void a_retry_queue_is_reset_only_if_its_topic_is_named() {
         var retries = new MessageQueue("%RETRY%g", "broker-a", 0);
         assertThat(List.of(QUEUE, retries))
                 .filteredOn(new ResetPlanner.Queues(Optional.empty(), Optional.empty(), OptionalInt.empty())::has)

@@ -92,7 +92,7 @@ final class LoginFlowTest {
     }
 
     @Test
-    void who_logged_in_is_known_for_an_hour_with_the_roles_that_the_cluster_has() throws Exception {
+    void a_log_in_creates_a_one_hour_session_with_the_roles_that_the_cluster_has() throws Exception {
         var begun = flow.begin(ORIGIN, "#/topics", false);
         var location = back(begun);
         assertThat(location).startsWith(ORIGIN + "/login/callback?");
@@ -204,7 +204,7 @@ final class LoginFlowTest {
     }
 
     @Test
-    void programs_are_known_by_the_providers_token() throws Exception {
+    void a_program_is_authenticated_by_a_token_of_the_provider() throws Exception {
         assertThat(flow.ofToken(provider.token()).orElseThrow().roles()).containsExactly("operators");
         for (var other : List.of("no token", "", "a.b.c", "bnVsbA.e30.c", "e30.e30.c"))
             assertThat(flow.ofToken(other)).as(other).isEmpty();

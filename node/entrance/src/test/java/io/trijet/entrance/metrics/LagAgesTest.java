@@ -77,7 +77,7 @@ class LagAgesTest implements MessageLocator {
     }
 
     @Test
-    void what_waited_before_this_process_began_is_as_old_as_it_was_stored() {
+    void messages_from_before_the_process_started_are_aged_by_their_store_time() {
         assertThat(scrape(0, 5, 2)).containsExactly(600);
         assertThat(scrape(15, 9, 2, 7)).containsExactly(615, 15);
         assertThat(reads).as("each is read once, and only old ones").containsExactly(2L);
@@ -94,7 +94,7 @@ class LagAgesTest implements MessageLocator {
     }
 
     @Test
-    void a_message_is_as_old_as_the_last_scrape_that_did_not_see_it() {
+    void a_messages_age_is_measured_from_the_last_scrape_that_did_not_see_it() {
         scrape(0, 0);
         scrape(15, 5);
         scrape(30, 9);

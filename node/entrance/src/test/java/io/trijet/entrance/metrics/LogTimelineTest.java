@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class LogTimelineTest {
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(ints = {1, 2, 3, 4, 5})
-    void thinning_never_makes_a_record_younger_and_at_most_a_tenth_older(int seed) {
+    void downsampling_overestimates_an_age_by_at_most_a_tenth_and_never_underestimates_it(int seed) {
         var random = new Random(seed);
         var timeline = new LogTimeline();
         var nanos = new long[1_800];

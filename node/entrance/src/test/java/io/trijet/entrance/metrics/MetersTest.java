@@ -26,7 +26,7 @@ class MetersTest {
     }
 
     @Test
-    void counters_gauges_and_histograms_are_named_by_room_constant_and_unit() {
+    void metric_names_are_built_from_component_constant_and_unit() {
         meters.add(ServerMetric.CLIENT_FRAMES, 2);
         meters.add(ServerMetric.CLIENT_FRAMES, 3);
         meters.add(ServerMetric.MEMBER_BYTES_SENT, 10);
@@ -55,7 +55,7 @@ class MetersTest {
 
     /// A gauge that calls itself a counter could not be registered when it is first set.
     @Test
-    void each_metric_is_reported_as_its_kind_says() throws Exception {
+    void each_metric_is_updated_with_the_method_for_its_kind() throws Exception {
         var kinds = Map.of("add", Kind.COUNTER, "set", Kind.GAUGE, "observe", Kind.HISTOGRAM);
         var known = Meters.known().stream()
                 .collect(Collectors.toMap(
@@ -79,7 +79,7 @@ class MetersTest {
     }
 
     @Test
-    void the_machine_it_runs_on_is_measured_too() {
+    void process_and_jvm_metrics_are_exported() {
         assertThat(scraped()).contains("process_cpu_seconds_total").contains("jvm_memory_used_bytes");
     }
 }

@@ -86,7 +86,7 @@ class MonitoringTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"alerts.yml", "grafana.json"})
-    void what_is_watched_exists(String file) throws IOException {
+    void every_metric_in_the_alerts_and_the_dashboard_exists(String file) throws IOException {
         var text = Files.readString(Path.of("..", "..", "package", "monitoring", file));
         var used = new TreeSet<String>();
         var names = NAME.matcher(text);

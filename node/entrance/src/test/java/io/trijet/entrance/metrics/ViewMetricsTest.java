@@ -88,7 +88,7 @@ class ViewMetricsTest {
     }
 
     @Test
-    void a_follower_reports_how_far_it_is_itself() {
+    void a_follower_reports_only_its_own_lag() {
         var view = view(new Leadership.Following(1, Optional.of(LEADER)));
 
         assertThat(peers(view, "trijet_replication_lag_bytes")).containsExactly("n0");
@@ -97,7 +97,7 @@ class ViewMetricsTest {
     }
 
     @Test
-    void a_leader_reports_how_far_each_is() {
+    void a_leader_reports_the_lag_of_every_replica() {
         var view = view(new Leadership.Leading(1));
 
         assertThat(peers(view, "trijet_replication_lag_bytes")).containsExactly("n0", "n1", "n2");
@@ -115,7 +115,7 @@ class ViewMetricsTest {
     }
 
     @Test
-    void a_leader_that_takes_no_messages_may_only_be_read() {
+    void a_leader_that_rejects_sends_reports_read_only_permission() {
         var leading = new Leadership.Leading(1);
         var full = view(leading, new BrokerState(), List.of(new Rejection(Rejection.Kind.SENDS, "the disk is full")));
 

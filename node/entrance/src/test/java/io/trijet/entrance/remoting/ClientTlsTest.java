@@ -112,7 +112,7 @@ final class ClientTlsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
-    void one_port_speaks_both_where_both_are_allowed(String protocol) throws Exception {
+    void a_permissive_port_accepts_both_plaintext_and_tls(String protocol) throws Exception {
         int port = listen(TlsMode.PERMISSIVE, ClientAuth.NONE);
         requireEcho(plain(port), 100);
         assertThat(meter.count(ServerMetric.CLIENT_PLAIN_ACCEPTED)).isEqualTo(1);
@@ -151,7 +151,7 @@ final class ClientTlsTest {
     }
 
     @Test
-    void a_client_shows_a_certificate_where_that_is_required() throws Exception {
+    void a_tls_client_without_a_certificate_is_rejected_if_one_is_required() throws Exception {
         int port = listen(TlsMode.PERMISSIVE, ClientAuth.REQUIRE);
         requireEcho(secured(port, true), 100);
         assertThatThrownBy(() -> requireEcho(secured(port, false), 100)).isInstanceOf(IOException.class);
@@ -159,7 +159,7 @@ final class ClientTlsTest {
     }
 
     @Test
-    void a_client_that_must_leave_is_notified_within_the_protocol() throws Exception {
+    void a_tls_client_is_disconnected_with_a_close_notify() throws Exception {
         int port = listen(TlsMode.ENFORCING, ClientAuth.NONE);
         var secured = secured(port, false);
         requireEcho(secured, 100);

@@ -65,7 +65,7 @@ class FairSchedulerTest {
     }
 
     @Test
-    void a_pass_has_room_for_other_things_however_much_clients_ask() {
+    void a_pass_handles_a_bounded_number_of_requests_however_many_clients_wait() {
         var flood = new Asker[100];
         for (int i = 0; i < flood.length; i++) flood[i] = new Asker("c" + i, 1000);
         assertThat(pass(flood)).hasSizeBetween(PER_PASS, PER_PASS + 1);
@@ -73,7 +73,7 @@ class FairSchedulerTest {
     }
 
     @Test
-    void a_client_alone_has_the_whole_pass_and_goes_on_in_the_next() {
+    void a_lone_client_gets_the_whole_pass_and_continues_in_the_next() {
         var alone = new Asker("alone", PER_PASS + 10);
         assertThat(pass(alone)).hasSize(PER_PASS + 1);
         assertThat(pass()).hasSize(9);
@@ -82,7 +82,7 @@ class FairSchedulerTest {
     }
 
     @Test
-    void those_who_wait_take_turns_and_who_asks_little_does_not_wait_for_them() {
+    void busy_clients_take_turns_and_a_light_client_is_served_first() {
         var first = new Asker("first", 1000);
         var second = new Asker("second", 1000);
         pass(first, second);
@@ -93,7 +93,7 @@ class FairSchedulerTest {
     }
 
     @Test
-    void who_is_gone_when_its_turn_comes_holds_nobody_up() {
+    void a_client_without_pending_requests_does_not_delay_the_others() {
         var gone = new Asker("gone", PER_PASS + 10);
         var other = new Asker("other", 3);
         pass(gone, other);

@@ -277,7 +277,7 @@ class ListenerTest {
     }
 
     @Test
-    void a_frame_that_is_not_accepted_is_refused_and_others_on_the_connection_go_on() throws Exception {
+    void an_oversized_header_is_rejected_and_later_frames_on_the_connection_are_served() throws Exception {
         var limits = Limits.DEFAULT;
         handler = (frame, from) -> {
             FrameCodec.decode(
@@ -307,7 +307,7 @@ class ListenerTest {
     }
 
     @Test
-    void a_frame_that_is_too_long_is_rejected_and_passed_over_without_being_kept() throws Exception {
+    void an_oversized_frame_is_rejected_and_skipped_without_being_buffered() throws Exception {
         var socket = connect();
         var out = socket.getOutputStream();
         out.write(request(RequestCode.SEND_MESSAGE_V2, 0, 1, "large", 10 * FRAME_LIMIT));
@@ -318,7 +318,7 @@ class ListenerTest {
     }
 
     @Test
-    void garbage_closes_its_own_connection_and_harms_nobody_else() throws Exception {
+    void malformed_input_closes_only_its_own_connection() throws Exception {
         var good = connect();
         for (int length : new int[] {0, -1, Integer.MIN_VALUE, Integer.MAX_VALUE}) {
             var bad = connect();
@@ -345,7 +345,7 @@ class ListenerTest {
     }
 
     @Test
-    void a_tls_greeting_is_distinguished() throws Exception {
+    void a_tls_handshake_on_a_plaintext_port_is_closed_and_counted() throws Exception {
         var socket = connect();
         socket.getOutputStream().write(new byte[] {0x16, 0x03, 0x01, 0x02, 0x00, 0x01});
         assertThat(isClosed(socket)).isTrue();
@@ -369,7 +369,7 @@ class ListenerTest {
     }
 
     @Test
-    void as_many_connections_as_allowed_stay_and_one_more_is_closed() throws Exception {
+    void a_connection_above_the_limit_is_closed() throws Exception {
         var allowed = List.of(connect(), connect(), connect());
         assertThat(isClosed(connect())).isTrue();
         awaitCount(ServerMetric.CLIENT_CONNECTIONS_REFUSED, 1);
@@ -385,7 +385,7 @@ class ListenerTest {
     }
 
     @Test
-    void clients_leave_the_node_the_files_that_it_keeps() throws Exception {
+    void connections_cannot_use_the_file_descriptors_reserved_for_the_node() throws Exception {
         openFiles = 12;
         assertThat(listener.shortage())
                 .hasValueSatisfying(
@@ -407,7 +407,7 @@ class ListenerTest {
     }
 
     @Test
-    void who_does_not_read_waits_once_too_much_waits_for_all_and_others_do_not() {
+    void a_slow_reader_is_paused_only_if_both_its_own_and_the_total_unread_bytes_exceed_the_limits() {
         assertThat(limits().mustPause(16 * 1024 + 1, 64 * 1024 + 1)).isTrue();
         assertThat(limits().mustPause(16 * 1024, 64 * 1024 + 1)).isFalse();
         assertThat(limits().mustPause(16 * 1024 + 1, 64 * 1024)).isFalse();
@@ -448,7 +448,7 @@ class ListenerTest {
     }
 
     @Test
-    void shutting_clients_out_closes_every_connection_and_refuses_new_ones_until_they_are_admitted() throws Exception {
+    void shutting_the_listener_closes_all_connections_and_refuses_new_ones_until_it_reopens() throws Exception {
         var first = connect();
         var second = connect();
         for (var socket : List.of(first, second)) {
@@ -470,7 +470,7 @@ class ListenerTest {
 
     /// A reset would let the official client wait for answers that never come.
     @Test
-    void a_client_that_is_still_sending_when_it_is_sent_away_sees_an_end_and_no_reset() throws Exception {
+    void a_client_that_is_closed_while_it_sends_sees_end_of_stream_and_no_reset() throws Exception {
         handler = (_, connection) -> connection.close("test");
         for (int i = 0; i < 20; i++) {
             var socket = connect();
@@ -526,7 +526,7 @@ class ListenerTest {
 
     /// As in a write to a disk that hangs.
     @Test
-    void clients_of_a_blocked_loop_are_sent_away_while_it_is_blocked_and_let_in_once_it_runs() throws Exception {
+    void clients_are_disconnected_while_the_event_loop_is_blocked_and_admitted_when_it_runs_again() throws Exception {
         var goesOn = new CountDownLatch(1);
         handler = (frame, from) -> {
             echo(frame, from);
@@ -575,7 +575,7 @@ class ListenerTest {
     }
 
     @Test
-    void who_leaves_opens_no_more() throws Exception {
+    void a_listener_that_has_stopped_accepting_cannot_be_reopened() throws Exception {
         listener.stopAccepting();
         listener.open();
         assertThat(isRejected()).isTrue();
@@ -673,7 +673,7 @@ class ListenerTest {
     }
 
     @Test
-    void a_client_that_does_not_read_is_not_read_either() throws Exception {
+    void the_requests_of_a_client_that_does_not_read_its_responses_are_not_buffered() throws Exception {
         var limits = new RemotingLimits(
                 3,
                 10,
@@ -723,7 +723,7 @@ class ListenerTest {
     }
 
     @Test
-    void late_answers_for_all_clients_together_close_the_heaviest() throws Exception {
+    void the_connection_with_the_most_unread_bytes_is_closed_at_the_total_outbound_limit() throws Exception {
         var connections = new ArrayList<Connection>();
         var closed = new LinkedBlockingQueue<Long>();
         handler = (_, connection) -> {

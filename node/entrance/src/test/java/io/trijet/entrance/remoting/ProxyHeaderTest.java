@@ -91,7 +91,7 @@ final class ProxyHeaderTest {
     }
 
     @Test
-    void a_header_as_text_names_the_client() throws Exception {
+    void a_text_proxy_header_sets_the_client_address() throws Exception {
         connect("127.0.0.0/8");
         write(TEXT_HEADER.getBytes(UTF_8));
 
@@ -110,7 +110,7 @@ final class ProxyHeaderTest {
     }
 
     @Test
-    void the_load_balancers_own_check_keeps_its_address() throws Exception {
+    void a_local_command_header_keeps_the_load_balancers_address() throws Exception {
         connect("127.0.0.1");
         write(HexFormat.of().parseHex(SIGNATURE + "20000000"));
 
@@ -118,7 +118,7 @@ final class ProxyHeaderTest {
     }
 
     @Test
-    void nobody_else_may_name_a_client() throws Exception {
+    void a_proxy_header_from_an_untrusted_address_is_rejected() throws Exception {
         connect("192.0.2.0/24");
         write(TEXT_HEADER.getBytes(UTF_8));
 
@@ -143,7 +143,7 @@ final class ProxyHeaderTest {
     }
 
     @Test
-    void who_sends_its_header_after_clients_were_shut_out_is_not_served() throws Exception {
+    void a_proxy_header_that_arrives_after_the_listener_was_shut_is_rejected() throws Exception {
         var listener = connect("127.0.0.1");
         Awaitility.await().pollInterval(Duration.ofMillis(1)).until(() -> listener.hasClients());
         listener.shut();

@@ -87,13 +87,13 @@ class HttpSourceTest {
     }
 
     @Test
-    void a_node_that_has_less_than_the_backup_is_passed_over() throws Exception {
+    void a_node_whose_log_ends_before_the_backup_is_skipped() throws Exception {
         var source = source(Duration.ofMinutes(1), node("n0", "c1", 500), node("n1", "c1", 900));
         assertThat(source.extent("broker-a", 800).safeEnd()).isEqualTo(900);
     }
 
     @Test
-    void what_is_waited_for_is_said_once() throws Exception {
+    void the_reason_for_waiting_is_reported_once() throws Exception {
         var away = node("n0", "c1", 900);
         var url = "http://127.0.0.1:" + away.getAddress().getPort();
         away.stop(0);
@@ -103,7 +103,7 @@ class HttpSourceTest {
     }
 
     @Test
-    void nodes_that_all_have_less_than_the_backup_are_named_with_what_to_do() throws Exception {
+    void the_error_names_the_nodes_and_the_remedy_if_all_are_behind_the_backup() throws Exception {
         var source = source(Duration.ZERO, node("n0", "c1", 500), node("n1", "c1", 600));
         assertThatThrownBy(() -> source.extent("broker-a", 800))
                 .hasMessageContaining("up to position 500")
@@ -113,7 +113,7 @@ class HttpSourceTest {
     }
 
     @Test
-    void a_node_that_reaches_no_leader_gives_no_end() throws Exception {
+    void a_node_that_reaches_no_leader_confirms_no_log_end() throws Exception {
         var alone = node("n0", "c1", 500);
         alone.createContext("/v1/backup/end", exchange -> {
             exchange.sendResponseHeaders(503, -1);

@@ -83,7 +83,7 @@ class ExaminationTest {
     }
 
     @Test
-    void a_file_that_deletes_otherwise_than_another_node_is_named() throws Exception {
+    void retention_settings_that_differ_from_another_node_are_reported() throws Exception {
         var values = Configuration.load(settings(FreePort.next(), FreePort.next()), Map.of(), Map.of());
         var other = new NodeSettings(
                 "n1",
@@ -152,7 +152,7 @@ class ExaminationTest {
     }
 
     @Test
-    void settings_that_no_node_starts_with_are_the_only_finding() throws IOException {
+    void an_invalid_configuration_is_the_only_finding() throws IOException {
         var file = Files.writeString(directory.resolve("bad.conf"), "mode = raft\n");
         assertThat(Examination.run(file, Map.of()))
                 .singleElement()

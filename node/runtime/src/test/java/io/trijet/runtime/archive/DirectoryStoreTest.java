@@ -57,7 +57,7 @@ final class DirectoryStoreTest {
     }
 
     @Test
-    void what_cannot_be_read_whole_becomes_no_object() throws IOException {
+    void an_upload_whose_source_fails_leaves_no_object() throws IOException {
         try (var store = new DirectoryStore(directory)) {
             assertThatThrownBy(() -> store.put("c1/broker-a/1", new Text("first", false)))
                     .hasMessageContaining("damaged");
@@ -66,7 +66,7 @@ final class DirectoryStoreTest {
     }
 
     @Test
-    void what_a_dead_node_was_writing_is_no_object_and_goes_with_its_name() throws IOException {
+    void a_partial_upload_is_not_readable_and_is_deleted_with_its_object_name() throws IOException {
         try (var store = new DirectoryStore(directory)) {
             store.put("c1/broker-a/1", new Text("first", true));
             var part = Files.writeString(directory.resolve("c1/broker-a/2.part"), "sec");

@@ -94,7 +94,7 @@ final class ServiceAccountTest {
     }
 
     @Test
-    void no_role_is_asked_for_unless_the_operator_says_so() throws Exception {
+    void no_role_is_requested_unless_the_machine_identity_is_enabled() throws Exception {
         try (var store = open(new Access.Environment(false))) {
             // It succeeds where this process has an access key in its environment.
             var failure = Optional.ofNullable(catchThrowable(() -> store.delete("1")));

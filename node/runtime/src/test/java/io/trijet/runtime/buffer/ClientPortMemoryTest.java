@@ -37,7 +37,7 @@ final class ClientPortMemoryTest {
     }
 
     @Test
-    void above_the_share_only_the_heaviest_is_closed_although_its_memory_is_freed_later() {
+    void above_the_share_only_the_largest_connection_is_closed_although_its_memory_is_freed_later() {
         var other = holding(200_000);
         var heaviest = holding(250_000);
         assertThat(other.isShort()).isFalse();

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class HeaviestTest {
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(ints = {1, 2, 3, 4, 5})
-    void it_chooses_the_shortest_prefix_of_the_sorted_holders_that_frees_enough(int seed) {
+    void the_fewest_and_largest_holders_that_free_enough_are_chosen(int seed) {
         var random = new Random(seed);
         for (int count = 0; count < 60; count++) {
             var held = random.longs(count, 0, 50).boxed().toList();

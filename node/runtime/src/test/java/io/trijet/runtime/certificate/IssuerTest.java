@@ -31,7 +31,7 @@ class IssuerTest {
     }
 
     @Test
-    void a_nodes_certificate_is_for_its_own_machine_too_and_a_clients_for_no_host() throws Exception {
+    void a_node_certificate_includes_localhost_and_a_client_certificate_has_no_hosts() throws Exception {
         var node = Issuer.in(directory).issue("n0", List.of("n0.example.com", "10.0.0.10"), 30);
         var hosts = PemFile.read(node.certificate()).certificates().getFirst().getSubjectAlternativeNames();
         assertThat(hosts)

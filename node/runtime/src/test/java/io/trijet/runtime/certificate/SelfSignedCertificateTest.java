@@ -14,7 +14,7 @@ final class SelfSignedCertificateTest {
     private static final Instant NOW = Instant.parse("2026-12-21T12:00:00Z");
 
     @Test
-    void it_names_the_hosts_and_has_signed_itself() throws Exception {
+    void the_certificate_names_the_hosts_and_is_self_signed() throws Exception {
         var hosts = List.of("mq1", "localhost", "127.0.0.1", "0:0:0:0:0:0:0:1");
         var made = SelfSignedCertificate.of("n0", hosts, NOW, Duration.ofDays(10_000));
         var certificate = made.certificate();

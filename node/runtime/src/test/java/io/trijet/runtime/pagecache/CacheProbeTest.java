@@ -31,7 +31,7 @@ final class CacheProbeTest {
     }
 
     @Test
-    void a_file_is_read_with_one_system_call_from_many_hits_until_a_failure() throws Exception {
+    void a_file_with_many_cache_hits_is_read_directly_until_a_read_misses() throws Exception {
         assumeFalse(Files.getFileStore(directory).type().equals("overlay"), "needs RWF_NOWAIT");
         try (var file = open()) {
             var probe = file.probe();
@@ -56,7 +56,7 @@ final class CacheProbeTest {
     }
 
     @Test
-    void without_a_descriptor_nothing_is_known() {
+    void residency_is_unknown_without_a_file_descriptor() {
         assertThat(new CacheProbe(Descriptors.UNKNOWN).residency(0, 1)).isEqualTo(Residency.UNKNOWN);
     }
 

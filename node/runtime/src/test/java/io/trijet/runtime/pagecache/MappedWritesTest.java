@@ -90,7 +90,7 @@ final class MappedWritesTest {
     }
 
     @Test
-    void the_io_threads_reload_it_and_later_bytes_stay_behind_it() throws Exception {
+    void io_threads_reload_an_evicted_mapping_and_later_writes_keep_their_order() throws Exception {
         try (var input = client.getInputStream()) {
             assertThat(channel.isWritable()).isFalse();
             assertThat(Arrays.mismatch(input.readNBytes(content.length), content))
@@ -120,7 +120,7 @@ final class MappedWritesTest {
     }
 
     @Test
-    void it_is_returned_when_the_client_disconnects() throws Exception {
+    void a_mapped_buffer_is_returned_when_the_client_disconnects() throws Exception {
         assertThat(returned.getCount()).isOne();
         client.close();
         assertThat(returned.await(1, TimeUnit.MINUTES)).isTrue();

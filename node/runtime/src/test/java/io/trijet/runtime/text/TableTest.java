@@ -17,7 +17,7 @@ class TableTest {
     }
 
     @Test
-    void columns_are_as_wide_as_their_content_and_numbers_stand_to_the_right() {
+    void columns_fit_their_content_and_numbers_are_right_aligned() {
         assertThat(Table.of(List.of(row("a", 7), row("a long name", 123_456)))).isEqualTo("""
                         NAME          COUNT
                         a                 7
@@ -26,7 +26,7 @@ class TableTest {
     }
 
     @Test
-    void what_clients_call_themselves_stays_in_its_cell() {
+    void control_characters_in_a_cell_are_escaped() {
         assertThat(Table.of(List.of(row("a\nb\u001b[31m\u009b\u2028\u202e", 7), row("\ud83d\ude00 \u00fc", 8))))
                 .hasLineCount(3)
                 .contains("a\\u000ab\\u001b[31m\\u009b\\u2028\\u202e", "\ud83d\ude00 \u00fc")
@@ -34,7 +34,7 @@ class TableTest {
     }
 
     @Test
-    void no_rows_are_said_so() {
+    void an_empty_table_prints_none() {
         assertThat(Table.of(List.of())).isEqualTo("(none)\n");
     }
 }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 final class ExpiryRuleTest {
     @Test
-    void an_operator_is_notified_in_time_and_then_that_it_is_late() throws IOException {
+    void a_certificate_causes_a_warning_30_days_before_it_expires_and_while_it_is_invalid() throws IOException {
         var certificate = TestCertificates.NODE.read().certificate();
         var begins = certificate.getNotBefore().toInstant();
         var ends = certificate.getNotAfter().toInstant();

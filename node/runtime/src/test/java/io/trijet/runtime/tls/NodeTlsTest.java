@@ -46,7 +46,7 @@ final class NodeTlsTest {
     }
 
     @Test
-    void new_files_are_taken_while_it_runs_and_unfit_ones_are_not() throws IOException {
+    void changed_certificate_files_are_reloaded_unless_they_are_invalid() throws IOException {
         var files = copyOf(TestCertificates.NODE);
         var other = TestCertificates.issue("other", List.of("localhost"));
         try (var tls = NodeTls.open(settings(files), new CountingMeter())) {
@@ -71,7 +71,7 @@ final class NodeTlsTest {
     }
 
     @Test
-    void files_that_cannot_be_used_are_rejected_with_a_sentence() throws IOException {
+    void unusable_certificate_or_key_files_are_rejected_with_the_reason() throws IOException {
         var files = copyOf(TestCertificates.NODE);
         replace(TestCertificates.issue("other", List.of()).key(), files.key());
         assertThatThrownBy(() -> NodeTls.open(settings(files), new CountingMeter()))

@@ -22,7 +22,7 @@ final class RegistrationRuleTest {
     }
 
     @Test
-    void only_an_address_of_nobody_here_under_the_same_name_is_a_stranger() {
+    void a_broker_is_foreign_only_if_it_has_our_broker_name_and_an_address_that_is_not_ours() {
         var members = Map.of(0L, "10.0.0.2:10911", 1L, "10.0.0.1:10911");
         assertThat(RegistrationRule.foreignBroker(seen("a", members), "a", OWN)).isEmpty();
         assertThat(RegistrationRule.foreignBroker(seen("b", Map.of(0L, "10.0.0.9:10911")), "a", OWN))
@@ -32,7 +32,7 @@ final class RegistrationRuleTest {
     }
 
     @Test
-    void a_leader_is_known_only_under_its_id() {
+    void a_leader_counts_as_registered_only_under_broker_id_0() {
         assertThat(RegistrationRule.isKnown(seen("a", Map.of(0L, "10.0.0.1:10911")), LEADER))
                 .isTrue();
         assertThat(RegistrationRule.isKnown(seen("a", Map.of(1L, "10.0.0.1:10911")), LEADER))
