@@ -63,7 +63,7 @@ final class MainTest {
                 "remove",
                 "node ad --help"
             })
-    void a_typing_error_gets_the_usage_and_no_guess(String line) {
+    void a_mistyped_command_prints_the_usage_without_suggestions(String line) {
         assertThat(run(line.split(" ", -1))).isEqualTo(ExitCode.USAGE);
         assertThat(err.toString()).contains("Usage: trijet").doesNotContain("Did you mean", "Possible solutions");
     }
@@ -77,7 +77,7 @@ final class MainTest {
     }
 
     @Test
-    void what_begins_with_an_at_sign_is_no_file_of_arguments(@TempDir Path directory) throws Exception {
+    void an_argument_that_begins_with_an_at_sign_is_not_expanded_as_a_file(@TempDir Path directory) throws Exception {
         var text = "@" + Files.writeString(directory.resolve("hello"), "something else --count=3");
         var parsed = CommandLineProgram.parserOf(new Main())
                 .parseArgs("send", "--topic", "T", "--body", text, "--keys", text, "--tags", "@@home")
@@ -152,7 +152,7 @@ final class MainTest {
     }
 
     @Test
-    void wrong_usage_is_2() {
+    void a_usage_error_exits_with_2() {
         assertThat(run("dance")).isEqualTo(ExitCode.USAGE);
         assertThat(run("topic")).isEqualTo(ExitCode.USAGE);
         assertThat(run("send")).isEqualTo(ExitCode.USAGE);
@@ -160,7 +160,7 @@ final class MainTest {
     }
 
     @Test
-    void nobody_there_is_69_with_a_hint() throws Exception {
+    void an_unreachable_cluster_exits_with_69_and_a_hint() throws Exception {
         var url = "http://127.0.0.1:" + closedPort();
         assertThat(run("status", "--url", url, "--node-urls", url)).isEqualTo(ExitCode.UNREACHABLE);
         assertThat(err.toString()).contains("./trijet up");
@@ -209,7 +209,7 @@ final class MainTest {
         send a.b --body b                     | only letters
         consume t --group a.b                 | only letters
         """)
-    void a_slip_is_explained_before_the_cluster_is_asked(String line, String advice) throws Exception {
+    void an_invalid_option_is_explained_before_the_cluster_is_contacted(String line, String advice) throws Exception {
         assertThat(run((line + " --cluster 127.0.0.1:" + closedPort()).split(" ", -1)))
                 .isEqualTo(ExitCode.USAGE);
         assertThat(err.toString()).contains(advice).doesNotContain("Exception");
@@ -224,7 +224,7 @@ final class MainTest {
     }
 
     @Test
-    void an_unexpected_exception_is_a_sentence_and_no_stack_trace() {
+    void an_unexpected_exception_prints_a_message_without_a_stack_trace() {
         assertThat(CommandLineProgram.parserOf(new Broken())
                         .setErr(new PrintWriter(err, true))
                         .execute())

@@ -92,7 +92,7 @@ final class PlanCheckTest {
         users: { root: { super: no } }                 | 1:10 | no enabled super user
         roles: { 'a,b': { policies: { 'Topic:a': { allow: Pub } } } } | 1:10 | printable ASCII
         """)
-    void what_the_cluster_would_reject_is_found_with_its_place(String text, String place, String reason)
+    void an_entry_that_the_cluster_would_reject_is_reported_with_its_file_position(String text, String place, String reason)
             throws Exception {
         assertRejected(text, place, reason);
     }
@@ -105,12 +105,12 @@ final class PlanCheckTest {
                 "{ topics: { a: { queues: 17 } }, settings: { cluster: { max-queues-per-topic: 8 }, 'node:n0': { max-queues-per-topic: 17 } } }",
                 "users: { root: { super: no }, successor: { secret: x, super: yes } }"
             })
-    void what_fits_the_limits_after_the_files_own_settings_is_accepted(String text) throws Exception {
+    void entries_are_checked_against_the_limits_that_the_file_itself_sets(String text) throws Exception {
         check(text).requireAccepted();
     }
 
     @Test
-    void what_waits_for_the_end_of_an_upgrade_is_found() throws Exception {
+    void entries_that_need_a_finished_upgrade_are_rejected() throws Exception {
         unavailable = List.of("USERS", "ROLES", "TOPIC_RETENTION", "PRIORITIES", "RETRY_DELAYS");
         assertRejected("topics: { a: { type: PRIORITY } }", "1:22", "upgrade --finish");
         assertRejected("topics: { a: { retention: 1h } }", "1:27", "upgrade --finish");
@@ -119,7 +119,7 @@ final class PlanCheckTest {
     }
 
     @Test
-    void a_first_super_user_that_would_lock_the_run_out_is_found() throws Exception {
+    void a_first_super_user_that_would_lock_the_command_out_is_rejected() throws Exception {
         users.clear();
         self = "";
         var text = "{ users: { admin: { secret: x, super: yes }, app: { secret: x%s } } }";
@@ -131,7 +131,7 @@ final class PlanCheckTest {
     }
 
     @Test
-    void the_own_secret_is_changed_after_everything_else() throws Exception {
+    void the_callers_own_secret_is_changed_last() throws Exception {
         var requests = new CopyOnWriteArrayList<Integer>();
         try (var broker = new AnsweringBroker(request -> {
             if (request.code() == RequestCode.GET_TOPIC_CONFIG)

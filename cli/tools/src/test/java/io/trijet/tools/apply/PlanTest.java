@@ -91,7 +91,7 @@ final class PlanTest {
     }
 
     @Test
-    void a_new_topic_has_what_the_file_says_and_else_the_usual() throws Exception {
+    void a_new_topic_has_the_values_in_the_file_and_defaults_otherwise() throws Exception {
         var plan = plan("topics: { a: { type: FIFO }, b: { queues: 2 } }", EMPTY, false);
         assertThat(plan.changes())
                 .extracting(Change::toString)
@@ -120,7 +120,7 @@ final class PlanTest {
     }
 
     @Test
-    void what_the_file_does_not_name_stays() throws Exception {
+    void topics_and_settings_that_the_file_omits_are_unchanged() throws Exception {
         var topics = List.of(topic("a", 16), topic("other", 4));
         assertThat(changes("topics: { a: {} }", present(topics, topics), false)).isEmpty();
         assertThat(changes("topics: { a: { permission: read } }", present(topics, topics), false))
@@ -128,7 +128,7 @@ final class PlanTest {
     }
 
     @Test
-    void only_what_an_interrupted_run_left_is_done() throws Exception {
+    void a_plan_after_an_interrupted_run_has_only_the_remaining_changes() throws Exception {
         var plan = plan(
                 "topics: { a: {}, b: {} }",
                 present(List.of(topic("a", 4), topic("b", 8)), List.of(topic("b", 8))),
@@ -170,7 +170,7 @@ final class PlanTest {
     }
 
     @Test
-    void a_user_keeps_the_secret_that_the_file_does_not_give() throws Exception {
+    void a_user_keeps_its_secret_if_the_file_gives_none() throws Exception {
         var user = new UserInfo("u", Optional.of("secret"), Optional.of(false), Optional.of(true));
         var present = withUser(user, Acl.none("u"));
         assertThat(changes("users: { u: {} }", present, false)).isEmpty();
@@ -187,13 +187,13 @@ final class PlanTest {
     }
 
     @Test
-    void a_new_user_needs_a_secret_and_nothing_is_done_without() {
+    void a_new_user_without_a_secret_fails_the_plan() {
         assertThatThrownBy(() -> plan("users:\n  u: { secret: '${ABSENT}' }", EMPTY, false))
                 .hasMessageContaining("standard input:2:3: user u is new and needs a secret: ABSENT is not set");
     }
 
     @Test
-    void policies_are_compared_by_what_they_say() throws Exception {
+    void policies_are_compared_regardless_of_the_order_of_their_actions() throws Exception {
         var entries = List.of(
                 AclInfo.entry("Topic:a-*", List.of("Sub", "Pub"), List.of(), "Allow"),
                 AclInfo.entry("Topic:old", List.of("Pub"), List.of(), "Allow"));
@@ -310,7 +310,7 @@ final class PlanTest {
     }
 
     @Test
-    void what_is_exported_changes_nothing() throws Exception {
+    void applying_an_export_changes_nothing() throws Exception {
         var topics = List.of(
                 topic("a", 8),
                 new TopicConfig("b", 16, 4, Permission.READ, 0, true, new TreeMap<>(Map.of("message.type", "FIFO"))),

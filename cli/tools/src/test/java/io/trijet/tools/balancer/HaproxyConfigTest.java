@@ -42,13 +42,13 @@ final class HaproxyConfigTest {
     }
 
     @Test
-    void nodes_that_it_could_not_serve_are_named() {
+    void nodes_that_advertise_different_ports_are_rejected_by_name() {
         assertThatThrownBy(() -> with(node(2, "mq", 30_001, "")).text())
                 .hasMessageContaining("mq1 and mq2 advertise different ports to clients");
     }
 
     @Test
-    void it_is_written_before_routes_name_it_and_says_so() {
+    void a_node_without_a_public_host_causes_a_warning() {
         assertThat(with(node(2, "mq", 10_911, "http://10.0.0.2:8079")).warnings())
                 .isEmpty();
         assertThat(with(node(2, "", 10_911, "http://10.0.0.2:8079")).warnings())

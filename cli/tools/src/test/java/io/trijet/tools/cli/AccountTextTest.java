@@ -45,7 +45,7 @@ final class AccountTextTest {
     }
 
     @Test
-    void what_one_broker_name_does_not_know_is_unknown() {
+    void a_total_is_unknown_if_any_broker_name_does_not_know_its_part() {
         assertThat(text(response(false, true))).startsWith("account: unknown");
         assertThat(text(response(true, false))).startsWith("account: owed 30, dropped unknown");
     }

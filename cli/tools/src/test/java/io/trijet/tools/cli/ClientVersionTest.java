@@ -26,7 +26,7 @@ class ClientVersionTest {
     }
 
     @Test
-    void what_has_no_number_is_unknown() {
+    void an_unrecognized_version_has_no_release() {
         for (var text : List.of("", "1.0.0", "5.1.10", "five"))
             assertThat(ClientVersion.release(ClientVersion.number(text))).isEmpty();
     }

@@ -47,7 +47,7 @@ final class ClusterStatusTest {
     }
 
     @Test
-    void why_a_node_does_not_count_is_reported() {
+    void the_trouble_of_a_replica_is_shown() {
         var account = account("learner", 7, "null", 90, false)
                 .replace(
                         "\"role\":\"learner\"",
@@ -57,7 +57,7 @@ final class ClusterStatusTest {
     }
 
     @Test
-    void a_node_that_rejects_sends_is_not_healthy_and_one_that_warns_is() {
+    void rejected_sends_make_the_cluster_unhealthy_and_a_warning_does_not() {
         var account = account("leader", 7, "\"n0\"", 100, true);
         var warning = account.replaceFirst("\\{", "{\"warnings\":[\"its disk failed\"],");
         var refusing = account.replaceFirst("\\{", "{\"refusals\":[\"sends are refused: the disk is full\"],");
@@ -71,7 +71,7 @@ final class ClusterStatusTest {
 
     /// As where nodes answer only to users, and there is none.
     @Test
-    void a_follower_is_believed_who_leads_while_the_leader_does_not_answer() {
+    void the_leader_is_taken_from_a_follower_if_the_leader_does_not_respond() {
         var status = ClusterStatus.of(
                 "raft", List.of(answer("n0", ""), answer("n1", account("follower", 7, "\"n0\"", 90, true))));
         assertThat(status.toText()).contains("n0 is the leader in term 7");
@@ -88,7 +88,7 @@ final class ClusterStatusTest {
     }
 
     @Test
-    void of_two_that_say_they_lead_the_higher_term_is_believed() {
+    void the_higher_term_wins_if_two_nodes_claim_to_lead() {
         var status = ClusterStatus.of(
                 "async",
                 List.of(
@@ -125,7 +125,7 @@ final class ClusterStatusTest {
     }
 
     @Test
-    void in_raft_nobody_is_asked_to_promote() {
+    void a_raft_status_never_advises_a_promotion() {
         var account = account("candidate", 7, "null", 90, true).replace("\"sync\"", "\"raft\"");
         assertThat(ClusterStatus.of("", List.of(answer("n1", account))).toText())
                 .contains("a majority of them")
@@ -133,7 +133,7 @@ final class ClusterStatusTest {
     }
 
     @Test
-    void as_json_it_has_the_names_of_the_http_api() {
+    void the_json_status_uses_the_field_names_of_the_http_api() {
         var status = ClusterStatus.of("sync", List.of(answer("n0", account("leader", 7, "\"n0\"", 100, true))));
         var json = JSON.readTree(JSON.writeValueAsString(status));
         var shard = json.path("groups").get(0);
@@ -144,7 +144,7 @@ final class ClusterStatusTest {
 
     /// Only a leader knows which replicas are in sync.
     @Test
-    void nothing_is_said_of_who_may_fail_without_elections_or_unless_the_leader_has_answered() {
+    void failure_tolerance_is_shown_only_in_raft_and_if_the_leader_responded() {
         var leader = account("leader", 1, "\"n0\"", 100, true);
         var follower = account("follower", 1, "\"n0\"", 90, true).replace("sync", "raft");
 

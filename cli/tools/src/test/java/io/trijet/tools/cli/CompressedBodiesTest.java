@@ -33,7 +33,7 @@ final class CompressedBodiesTest {
 
     @ParameterizedTest
     @EnumSource
-    void what_the_official_client_compressed_is_unpacked(CompressionType type) throws Exception {
+    void a_body_compressed_by_the_official_client_is_decompressed(CompressionType type) throws Exception {
         assertThat(CompressedBodies.text(stored(TEXT.getBytes(UTF_8), type, 1 << 16)))
                 .contains(TEXT);
     }
@@ -46,7 +46,7 @@ final class CompressedBodiesTest {
     }
 
     @Test
-    void a_huge_body_is_cut_and_what_is_no_text_stays_packed() throws Exception {
+    void a_huge_body_is_truncated_and_a_binary_one_yields_no_text() throws Exception {
         var huge = "x".repeat(CompressedBodies.MAX_BYTES + 1).getBytes(UTF_8);
         assertThat(CompressedBodies.text(stored(huge, CompressionType.ZLIB, 2048))
                         .orElseThrow())

@@ -24,13 +24,13 @@ final class ErrorResponseTest {
     }
 
     @Test
-    void a_body_that_is_no_problem_document_is_said_as_it_is() {
+    void an_error_body_that_is_not_a_problem_document_is_shown_unchanged() {
         assertThat(HttpApi.rejection(500, "<html>oops</html>\n".getBytes(UTF_8)))
                 .hasMessage("<html>oops</html>");
     }
 
     @Test
-    void name_servers_share_the_host_of_the_one_before() throws Exception {
+    void a_bare_port_inherits_the_host_of_the_previous_name_server() throws Exception {
         assertThat(Connections.parseNameServers("10.0.0.1:9876;9877; 10.0.0.2:9876;"))
                 .map(Object::toString)
                 .containsExactly("10.0.0.1:9876", "10.0.0.1:9877", "10.0.0.2:9876");
@@ -39,7 +39,7 @@ final class ErrorResponseTest {
     }
 
     @Test
-    void a_promotion_says_what_it_cost() {
+    void a_promotion_reports_its_data_loss() {
         var direct = PromoteCommand.Outcome.of("n1", "broker-a", new Promotion(2049, 0, 0));
         assertThat(direct.toText())
                 .contains("n1 is the leader of broker-a in term 2049")
@@ -51,7 +51,7 @@ final class ErrorResponseTest {
     }
 
     @Test
-    void a_verdict_is_a_row() {
+    void a_verification_result_is_printed_as_a_table() {
         var verdict = new Verification(10, 10, 0, 0, 0, 0, true, true, "", "n0", List.of());
         assertThat(VerifyCommand.toText(verdict)).contains("ACKNOWLEDGED").contains("yes");
     }

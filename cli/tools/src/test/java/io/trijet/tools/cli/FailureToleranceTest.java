@@ -39,7 +39,7 @@ final class FailureToleranceTest {
         "+-+, ++-, 'n0, n1, n2 must not fail now: a, b would become unavailable'",
         "+, +, 'n0 must not fail now: a, b would become unavailable'",
     })
-    void a_sentence_says_which_nodes_may_fail(String a, String b, String sentence) {
+    void the_summary_names_the_nodes_that_may_fail(String a, String b, String sentence) {
         assertThat(FailureTolerance.of(List.of(shard("a", a), shard("b", b)), LinkGraph.of(Map.of()), true)
                         .toText())
                 .isEqualTo(sentence);

@@ -41,7 +41,7 @@ final class MessageLinesTest {
     }
 
     @Test
-    void what_a_message_does_not_have_is_null_in_json() {
+    void missing_keys_and_tags_are_null_in_json() {
         var json = JsonMapper.builder().build();
         var bare = json.valueToTree(ConsumeCommand.line(message("hello")));
         assertThat(bare.get("keys").isNull()).isTrue();
@@ -62,7 +62,7 @@ final class MessageLinesTest {
     }
 
     @Test
-    void nothing_that_is_printed_commands_the_terminal() {
+    void terminal_control_characters_are_escaped_in_the_output() {
         assertThat(printed("", HOSTILE + "\n")).isEqualTo("a\\u001b[2Jb\\u0085\\u009b31m\\u2028\\u202e\nc\n");
         var json = printed(HOSTILE, "", "-o", "JSON");
         assertThat(json.strip()).doesNotContainPattern("[\\p{Cc}\\p{Cf}\\p{Zl}]");

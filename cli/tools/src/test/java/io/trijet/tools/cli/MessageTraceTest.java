@@ -57,20 +57,20 @@ final class MessageTraceTest {
         "0, 500, 500, not there yet",
         "501, 600, 600, no longer in its log"
     })
-    void a_node_knows_whether_it_has_the_message(long start, long persistedEnd, long end, String state) {
+    void a_replicas_message_state_follows_from_its_log_positions(long start, long persistedEnd, long end, String state) {
         var own = account("follower", start, persistedEnd, end, 0);
         var leader = account("leader", 0, 600, 600, 600);
         assertThat(copy("n1", Optional.of(own), leader)).isEqualTo(new Copy("n1", "follower", state));
     }
 
     @Test
-    void what_the_leaders_log_no_longer_has_either_is_kept_besides_it() {
+    void a_message_below_the_leaders_log_start_is_shown_as_kept_longer_than_the_log() {
         var own = account("follower", 501, 600, 600, 600);
         assertThat(copy("n1", Optional.of(own), own).state()).isEqualTo("on its disk, kept longer than the log");
     }
 
     @Test
-    void without_a_leader_no_node_is_said_to_wait_for_the_message() {
+    void without_a_leader_a_missing_message_is_shown_as_not_on_this_node() {
         var own = account("none", 0, 0, 0, 0).shard("broker-c");
 
         assertThat(Copy.of("n3", own, Optional.empty(), MESSAGE).state()).isEqualTo("not on this node");
@@ -83,7 +83,7 @@ final class MessageTraceTest {
     }
 
     @Test
-    void of_a_silent_node_the_leader_reports_what_it_knows() {
+    void the_state_of_an_unresponsive_node_is_taken_from_the_leader() {
         var leader = account("leader", 0, 600, 600, 600);
         assertThat(copy("n1", Optional.empty(), leader).state())
                 .isEqualTo("on its disk, as the leader knows; does not answer");
@@ -103,7 +103,7 @@ final class MessageTraceTest {
     }
 
     @Test
-    void damage_counts_more_than_the_logs_end() {
+    void a_message_in_a_damaged_range_is_shown_as_damaged() {
         var own = ReplicationReport.of(JsonMapper.shared().readTree("""
                 {"groups":[{"group":"broker-c","role":"follower","persistedEnd":900,"end":900,
                  "damage":[{"file":"f","position":400,"until":501,"why":"w","remedy":"it is being repaired"}]}]}
@@ -112,7 +112,7 @@ final class MessageTraceTest {
     }
 
     @Test
-    void it_is_safe_once_any_node_knows_that() {
+    void a_message_is_safe_once_any_nodes_safe_end_covers_it() {
         var behind = account("leader", 0, 600, 600, 500);
         assertThat(MessageTrace.isSafe(List.of(behind), MESSAGE)).isFalse();
         assertThat(MessageTrace.isSafe(List.of(behind, account("follower", 0, 600, 600, 501)), MESSAGE))
@@ -120,7 +120,7 @@ final class MessageTraceTest {
     }
 
     @Test
-    void its_way_is_reported_in_order() {
+    void a_trace_prints_the_send_the_replicas_and_the_consumer_groups_in_order() {
         var trace = new MessageTrace(
                 MESSAGE,
                 true,

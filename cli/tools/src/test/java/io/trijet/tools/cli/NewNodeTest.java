@@ -32,7 +32,7 @@ final class NewNodeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"@10.0.0.4", "mq4@"})
-    void half_a_node_is_rejected(String text) {
+    void an_incomplete_node_specification_is_rejected(String text) {
         assertThatThrownBy(() -> NewNode.parse(text)).hasMessageContaining("is not a valid node");
     }
 }

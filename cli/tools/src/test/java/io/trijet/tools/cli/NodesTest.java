@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 class NodesTest {
     @Test
-    void the_other_nodes_are_asked_as_the_one_that_was_named() {
+    void other_nodes_are_contacted_with_the_scheme_and_port_of_the_named_one() {
         assertThat(Nodes.withHost("https://10.0.0.1:8071", "10.0.0.2")).isEqualTo("https://10.0.0.2:8071");
         assertThat(Nodes.withHost("http://n0:8071/", "n1")).isEqualTo("http://n1:8071");
     }
@@ -56,7 +56,7 @@ class NodesTest {
     }
 
     @Test
-    void who_is_rejected_by_all_nodes_learns_why() throws Exception {
+    void the_reason_is_shown_if_all_nodes_reject_the_request() throws Exception {
         var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             var body = "{\"detail\":\"this needs a user\"}".getBytes(StandardCharsets.UTF_8);

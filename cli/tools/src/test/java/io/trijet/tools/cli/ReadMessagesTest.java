@@ -25,7 +25,7 @@ final class ReadMessagesTest {
     }
 
     @Test
-    void no_more_are_taken_than_were_asked_for_and_the_queue_goes_on_behind_them() {
+    void only_the_requested_number_is_taken_and_the_next_offset_follows_them() {
         var one = new ReadMessages(1);
         assertThat(one.take(batch(0, 10, 8))).hasSize(1);
         assertThat(one.isComplete()).isTrue();

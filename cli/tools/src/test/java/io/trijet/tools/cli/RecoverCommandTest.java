@@ -26,7 +26,7 @@ final class RecoverCommandTest {
     private String refusals = "";
 
     @Test
-    void a_broker_name_that_kept_its_majority_in_one_zone_is_no_success() throws IOException {
+    void recover_fails_if_a_broker_name_still_cannot_acknowledge_without_the_second_zone() throws IOException {
         assertThat(recover())
                 .startsWith("1 ")
                 .contains("broker-a was recovered", "sends to broker-b still fail", "zone relax", "are lost")
@@ -49,7 +49,7 @@ final class RecoverCommandTest {
     }
 
     @Test
-    void it_waits_until_the_leader_accepts_clients() throws IOException {
+    void recover_waits_until_the_leader_accepts_clients() throws IOException {
         shutCount.set(5);
 
         assertThat(recover("--broker-name", "broker-a")).startsWith("0 ");

@@ -26,23 +26,23 @@ final class RecoveryChoiceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"needless", "contested"})
-    void a_node_that_knows_of_a_leader_or_a_rival_outweighs_one_that_would_go_on(String verdict) {
+    void a_verdict_that_reports_a_leader_or_a_rival_overrides_a_possible_recovery(String verdict) {
         requireChosen(said("n0", verdict, "", 0, 0), said("n1", "possible", "n1", 9, 9_000));
     }
 
     @Test
-    void a_node_without_a_log_does_not_hold_up_one_that_has_one() {
+    void a_node_without_a_log_does_not_block_a_recovery_by_one_that_has_a_log() {
         requireChosen(said("n1", "possible", "n1", 1, 64), said("n0", "refused", "", 0, 0));
     }
 
     @Test
-    void of_two_that_would_go_on_alone_the_later_term_counts_before_the_longer_log() {
+    void the_later_term_wins_between_two_candidates_and_then_the_longer_log() {
         requireChosen(said("n0", "possible", "n0", 3, 64), said("n1", "possible", "n1", 2, 9_000));
         requireChosen(said("n0", "possible", "n0", 3, 128), said("n1", "possible", "n1", 3, 64));
     }
 
     @Test
-    void the_founder_speaks_for_itself() {
+    void the_founders_own_response_is_preferred() {
         requireChosen(said("n1", "possible", "n1", 3, 64), said("n0", "possible", "n1", 3, 64));
     }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /// What `trijet message again` reports when it stops halfway.
 final class RedriveFailureTest {
     @Test
-    void it_says_how_many_were_redriven_and_which_one_is_in_doubt() {
+    void an_interrupted_redrive_reports_its_progress_and_the_message_in_doubt() {
         var cause = new Failure(ExitCode.TRY_AGAIN, "the leader of broker-c did not respond", "reload");
 
         var failure = MessageCommand.interrupted(cause, "7F01", 2, 13);

@@ -26,7 +26,7 @@ final class SavedMessagesTest {
     }
 
     @Test
-    void a_message_that_is_sent_again_waits_neither_for_its_time_nor_for_its_transaction() {
+    void a_resent_message_drops_its_delay_and_transaction_properties() {
         var saved = new Message("T", "a", "key", new byte[] {1, 2});
         saved.setFlag(3);
         for (var over : new String[] {"DELAY", "TIMER_DELAY_SEC", "TIMER_DELAY_MS", "TIMER_DELIVER_MS", "TRAN_MSG"})

@@ -35,7 +35,7 @@ final class SettingsWarningsTest {
     }
 
     @Test
-    void what_no_node_counted_is_unknown_and_not_zero() {
+    void a_count_that_no_node_returned_is_unknown_and_not_zero() {
         assertThat(SettingsWarnings.of(List.of(shorter(new Count("broker-a", 5)))))
                 .singleElement()
                 .asString()

@@ -126,7 +126,7 @@ final class TopicCommandTest {
     }
 
     @Test
-    void a_shorter_retention_says_how_many_messages_go() {
+    void a_shorter_retention_reports_how_many_messages_it_deletes() {
         cluster.has(4, "+reserve.time=720", "broker-a", "broker-b");
         assertThat(topic("create", "t", "--retention", "3d").err()).contains("72h deletes 56 of its 80 messages now");
         assertThat(topic("create", "t", "--retention", "4d").err()).isEmpty();

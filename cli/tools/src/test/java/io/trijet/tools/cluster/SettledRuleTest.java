@@ -20,7 +20,7 @@ final class SettledRuleTest {
     }
 
     @Test
-    void a_cluster_is_at_rest_when_all_follow_one_leader_in_sync() {
+    void a_cluster_is_settled_when_all_nodes_follow_one_leader_in_sync() {
         var leader = account("leader", "n0", true);
         assertThat(SettledRule.isSettled(List.of(leader, account("follower", "n0", false))))
                 .isTrue();
@@ -43,7 +43,7 @@ final class SettledRuleTest {
     }
 
     @Test
-    void while_a_node_rejects_clients_it_is_not_at_rest() {
+    void a_cluster_is_not_settled_while_a_node_rejects_clients() {
         var leader = account("leader", "n0", true);
         assertThat(SettledRule.isSettled(List.of(leader, account("shut", "follower", "n0", true))))
                 .isFalse();

@@ -39,7 +39,7 @@ final class MirrorMetricsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"package/monitoring/alerts.yml", "docs/mirror.md"})
-    void what_is_watched_exists(String page) throws Exception {
+    void every_mirror_metric_in_the_docs_and_alerts_exists(String page) throws Exception {
         var file = directory.resolve("mirror.prom");
         new MirrorMetrics(file, "site").write(List.of(new QueueStatus("orders", "a", 0, 1, 1, 0, 0, 1, 0, "")));
         var written = Files.readString(file);

@@ -34,7 +34,7 @@ final class OrderConfigurationTest {
     }
 
     @Test
-    void producers_are_notified_in_the_order_of_broker_names_until_it_is_released() throws Exception {
+    void the_order_config_lists_queues_by_broker_name_until_it_is_released() throws Exception {
         configuration.put("T", QUEUES);
         assertThat(values.reported("T")).contains("trijet-a:4;trijet-b:4");
         assertThat(configuration.isSet("T", QUEUES)).isTrue();
@@ -46,7 +46,7 @@ final class OrderConfigurationTest {
     }
 
     @Test
-    void it_stays_switched_on_while_another_topic_moves() throws Exception {
+    void the_order_config_stays_enabled_while_another_topic_moves() throws Exception {
         configuration.put("T", QUEUES);
         configuration.put("U", QUEUES);
         configuration.release("T");
@@ -57,7 +57,7 @@ final class OrderConfigurationTest {
     }
 
     @Test
-    void a_configuration_that_was_in_use_stays_with_the_new_queues() throws Exception {
+    void an_order_config_that_was_in_use_is_kept_with_the_new_queues() throws Exception {
         values.switchOn();
         values.order("T", "broker-old:8");
         configuration.hold("T", OLD);
@@ -68,7 +68,7 @@ final class OrderConfigurationTest {
     }
 
     @Test
-    void one_that_nobody_was_notified_of_goes() throws Exception {
+    void an_order_config_that_was_not_in_use_is_removed_on_release() throws Exception {
         values.order("T", "broker-old:8");
         configuration.hold("T", OLD);
         assertThat(values.reported("T")).contains("broker-old:4");

@@ -63,7 +63,7 @@ final class TakeoverRulesTest {
     }
 
     @Test
-    void a_topic_is_rejected_for_its_attributes_and_differs_if_it_is_read_in_order() {
+    void a_compacted_topic_is_rejected_and_an_ordered_topic_is_reported_as_different() {
         var topics = List.of(
                 topic("plain", Map.of()),
                 topic("compact", Map.of("cleanup.policy", "COMPACTION")),
@@ -91,7 +91,7 @@ final class TakeoverRulesTest {
     }
 
     @Test
-    void what_waits_on_a_broker_is_counted_by_its_kind() {
+    void pending_messages_on_a_broker_are_counted_by_kind() {
         var runtime = Map.of(
                 "scheduleMessageOffset_3",
                 "7,9",
@@ -110,7 +110,7 @@ final class TakeoverRulesTest {
     }
 
     @Test
-    void a_broker_is_empty_once_nothing_waits_but_for_groups_that_nobody_needs() {
+    void a_broker_counts_as_empty_if_only_ignored_groups_have_a_backlog() {
         var old = inventory(broker(List.of(), Map.of(), Map.of()), consumer("dead", "t", false, 5));
         assertThat(Remainder.of(old, "old", Set.of(), List.of()).isEmpty()).isFalse();
         assertThat(Remainder.of(old, "old", Set.of("dead"), List.of()).isEmpty())

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class ClientLibrariesTest {
     @ParameterizedTest
     @EnumSource
-    void it_reads_compressed_messages(CompressionType type) throws Exception {
+    void the_bundled_client_libraries_read_compressed_messages(CompressionType type) throws Exception {
         var message = new MessageExt();
         message.setTopic("orders");
         message.setBody("hello".repeat(100).getBytes(UTF_8));
@@ -41,19 +41,19 @@ final class ClientLibrariesTest {
     }
 
     @Test
-    void it_signs_requests() {
+    void the_bundled_client_libraries_sign_requests() {
         var request = RemotingCommand.createRequestCommand(RequestCode.HEART_BEAT, null);
         new AclClientRPCHook(new SessionCredentials("alice", "secret")).doBeforeRequest("127.0.0.1:1", request);
         assertThat(request.getExtFields()).containsKey(SessionCredentials.SIGNATURE);
     }
 
     @Test
-    void it_prepares_tls() throws Exception {
+    void the_bundled_client_libraries_build_a_tls_context() throws Exception {
         assertThat(TlsHelper.buildSslContext(true).isClient()).isTrue();
     }
 
     @Test
-    void it_answers_requests_of_a_broker() {
+    void the_bundled_client_libraries_respond_to_broker_requests() {
         var channel = new EmbeddedChannel();
         var request = RemotingCommand.createRequestCommand(RequestCode.GET_CONSUMER_RUNNING_INFO, null);
         var response = RemotingCommand.createResponseCommand(0, "");
