@@ -36,7 +36,7 @@ class LogLinesTest {
     }
 
     @Test
-    void what_an_exception_says_cannot_begin_another_line() {
+    void an_exception_message_cannot_inject_a_log_line() {
         var lines = written("request failed", new IOException(FORGED, new IOException(FORGED)));
         assertThat(lines.lines().skip(1).filter(line -> line.startsWith("time=")))
                 .isEmpty();

@@ -22,7 +22,7 @@ final class OverviewTest {
     }
 
     @Test
-    void of_several_shards_each_node_reports_what_it_leads() {
+    void with_several_shards_the_overview_lists_the_shards_that_each_node_leads() {
         var leaders = Map.of("broker-a", "n0", "broker-b", "n1", "broker-c", "n1");
         assertThat(OPEN.cluster(plan(ClusterMode.RAFT), Optional.empty(), leaders, 1.5))
                 .contains("up after 1.5 s")
@@ -32,14 +32,14 @@ final class OverviewTest {
     }
 
     @Test
-    void nobody_is_called_a_follower_while_a_shard_has_no_leader_yet() {
+    void no_node_is_shown_as_a_follower_while_a_shard_has_no_leader() {
         assertThat(OPEN.cluster(plan(ClusterMode.RAFT), Optional.empty(), Map.of("broker-a", "n0"), 1))
                 .containsPattern("n0 +leads broker-a +127")
                 .containsPattern("n1 +\\? +127");
     }
 
     @Test
-    void of_one_shard_there_is_a_leader_and_followers() {
+    void with_one_shard_the_overview_shows_a_leader_and_followers() {
         assertThat(OPEN.cluster(plan(ClusterMode.SYNC), Optional.empty(), Map.of("broker-a", "n0"), 1))
                 .containsPattern("n0 +leader +127")
                 .containsPattern("n1 +follower +127");
@@ -48,7 +48,7 @@ final class OverviewTest {
     }
 
     @Test
-    void the_first_commands_name_the_cluster_only_if_it_has_other_ports() {
+    void the_example_commands_name_the_cluster_only_if_it_has_non_default_ports() {
         var moved = ClusterPlan.of(plan(ClusterMode.SINGLE).shape(), Path.of("data"), PortPlan.startingAt(20_000));
         assertThat(OPEN.cluster(moved, Optional.empty(), Map.of(), 1))
                 .contains("--body hello --namesrv '127.0.0.1:20010'\n");
@@ -57,7 +57,7 @@ final class OverviewTest {
     }
 
     @Test
-    void with_users_it_explains_how_to_be_one() {
+    void with_users_the_overview_shows_how_to_set_the_credentials() {
         var user = Optional.of(Path.of("/d/security/admin.yml"));
         var security = new ClusterSecurity(Path.of("/d/security"), user, Optional.empty());
         var secured = new Overview("http://localhost:8070", Optional.empty(), security);
@@ -68,7 +68,7 @@ final class OverviewTest {
     }
 
     @Test
-    void what_is_to_be_typed_gives_the_token_where_the_lab_wants_one() {
+    void the_example_commands_pass_the_token_if_the_lab_requires_one() {
         var closed = new Overview("http://localhost:8070", Optional.of(Path.of("my token")), ClusterSecurity.NONE);
         var command = "curl -u \":$(cat 'my token')\" \"http://localhost:8070/challenge/level14/";
         assertThat(closed.cluster(plan(ClusterMode.SYNC), Optional.empty(), Map.of(), 1))

@@ -25,7 +25,7 @@ final class AgedCommandTest {
     }
 
     @Test
-    void two_ages_are_compared_in_what_was_measured_for_both() {
+    void two_cluster_ages_are_compared_on_the_figures_measured_for_both() {
         var lines = new ArrayList<String>();
         var report = new AgedReport(lines::add);
         var latency = Duration.ofMillis(1);

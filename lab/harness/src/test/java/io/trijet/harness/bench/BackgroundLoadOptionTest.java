@@ -13,14 +13,14 @@ import org.junit.jupiter.api.Test;
 
 final class BackgroundLoadOptionTest {
     @Test
-    void what_is_asked_for_is_read() {
+    void a_background_load_option_is_parsed() {
         assertThat(BackgroundLoadOption.parse("waiting=5000"))
                 .isEqualTo(new BackgroundLoadOption(BackgroundLoadOption.Kind.WAITING, 5_000));
         assertThat(BackgroundLoadOption.parse("backlog=10240").describe()).startsWith("10240 MiB of backlog");
     }
 
     @Test
-    void what_is_not_understood_is_reported_with_what_would_be() {
+    void an_invalid_option_is_rejected_with_the_valid_forms() {
         assertThatThrownBy(() -> BackgroundLoadOption.parse("thunder=3"))
                 .hasMessageContaining("'thunder'")
                 .hasMessageContaining("idle=N: N idle connections")
@@ -39,7 +39,7 @@ final class BackgroundLoadOptionTest {
     }
 
     @Test
-    void ratios_are_of_the_second_pass_to_the_first() {
+    void ratios_compare_the_loaded_pass_with_the_unloaded_one() {
         var alone = report(1_000, 4, 20);
         var loaded = report(800, 6, 30);
 

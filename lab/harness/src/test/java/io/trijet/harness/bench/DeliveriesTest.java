@@ -19,7 +19,7 @@ final class DeliveriesTest {
     }
 
     @Test
-    void every_acknowledged_message_is_met_by_its_delivery_once() throws Exception {
+    void each_acknowledged_message_is_matched_with_one_delivery() throws Exception {
         try (var broker = new FakeBroker(send -> send % 10 == 0 ? 2 : 0);
                 var deliveries = DeliveryTimes.begin(admin(broker), "T", FakeBroker.QUEUES);
                 var load = new LeanLoad(admin(broker))) {
@@ -54,7 +54,7 @@ final class DeliveriesTest {
     }
 
     @Test
-    void what_nobody_delivers_is_under_way() throws Exception {
+    void acknowledged_messages_without_a_delivery_count_as_undelivered() throws Exception {
         try (var broker = new FakeBroker(send -> 0);
                 var deliveries = DeliveryTimes.begin(admin(broker), "T", 1)) {
             deliveries.acknowledged("broker-a", 0, 7, 3);

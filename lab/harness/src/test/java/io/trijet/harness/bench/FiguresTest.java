@@ -21,7 +21,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 final class FiguresTest {
     @Test
-    void progress_is_a_line() {
+    void the_progress_bar_shows_percentage_rate_and_remaining_time() {
         assertThat(ProgressBar.text("measure", 500, 1_000, 2.0))
                 .contains("###############...............")
                 .contains(" 50 %")
@@ -33,7 +33,7 @@ final class FiguresTest {
     }
 
     @Test
-    void only_a_rejection_is_known_to_have_failed() {
+    void only_a_definite_rejection_counts_as_failed_and_a_timeout_as_unknown() {
         assertThat(AckStatus.of(SendStatus.SEND_OK)).isEqualTo(AckStatus.ACKNOWLEDGED);
         assertThat(AckStatus.of(SendStatus.FLUSH_SLAVE_TIMEOUT)).isEqualTo(AckStatus.STORED_NOT_SAFE);
         assertThat(AckStatus.of(SendStatus.SLAVE_NOT_AVAILABLE)).isEqualTo(AckStatus.STORED_NOT_SAFE);

@@ -43,7 +43,7 @@ final class LeanLoadTest {
     }
 
     @Test
-    void answers_are_distinguished() throws Exception {
+    void responses_are_counted_as_acknowledged_stored_or_failed() throws Exception {
         try (var broker = new FakeBroker(send -> send % 4 == 0 ? 12 : send % 4 == 1 ? 2 : 0)) {
             var tally = run(broker, new LoadPlan("T", 400, 10, 1, 8, 0));
             assertThat(tally.count(AckStatus.ACKNOWLEDGED)).isEqualTo(200);
@@ -54,7 +54,7 @@ final class LeanLoadTest {
     }
 
     @Test
-    void what_was_in_flight_when_the_connection_broke_is_unknown_and_the_rest_goes_on() throws Exception {
+    void sends_in_flight_on_a_broken_connection_are_unknown_and_the_load_continues() throws Exception {
         try (var broker = new FakeBroker(send -> send == 50 ? FakeBroker.HANG_UP : 0)) {
             var tally = run(broker, new LoadPlan("T", 500, 10, 1, 8, 0));
             assertThat(tally.total()).isEqualTo(500);

@@ -66,7 +66,7 @@ final class TurnOptionsTest {
                 "--warmup-seconds=86401 | --warmup-seconds must be 0 to 86400",
                 "--warmup=-1 | --warmup must not be negative"
             })
-    void what_would_not_be_measured_as_written_is_rejected(String options, String message) {
+    void invalid_load_options_are_rejected(String options, String message) {
         assertThatThrownBy(() -> loads(options)).hasMessageContaining(message);
     }
 

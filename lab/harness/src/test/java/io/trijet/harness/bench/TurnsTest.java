@@ -86,7 +86,7 @@ final class TurnsTest {
                 "floor:round-ms=-1 | round-ms must be a number",
                 "floor:loops=2 | loops does not apply to floor"
             })
-    void what_would_not_be_measured_as_written_is_rejected(String text, String message) {
+    void an_invalid_benchmark_subject_is_rejected(String text, String message) {
         assertThatThrownBy(() -> BenchSubject.parse(text)).hasMessageContaining(message);
     }
 

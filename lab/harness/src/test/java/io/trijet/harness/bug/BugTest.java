@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 final class BugTest {
     @Test
-    void they_are_numbered_as_in_level_14() {
+    void bugs_are_numbered_from_1_to_5() {
         for (int number = 1; number <= 5; number++)
             assertThat(Bug.of(number).number()).isEqualTo(number);
         assertThat(Bug.of(5)).isEqualTo(Bug.SPLIT_BRAIN);
@@ -18,7 +18,7 @@ final class BugTest {
     }
 
     @Test
-    void both_sides_stand_beside_each_other_and_what_was_not_asked_is_a_dash() {
+    void the_naive_and_fixed_results_are_shown_side_by_side_with_a_dash_for_missing_values() {
         var naive = new Side("one node, flush=async", 2_000, 430, 0, null, "567597 bytes were in no fsync");
         var fixed = new Side("one node, flush=sync", 2_054, 0, 3, 312L, "0 bytes were in no fsync");
         assertThat(BugResult.of(Bug.LOST_BEFORE_THE_FLUSH, naive, fixed).toText())

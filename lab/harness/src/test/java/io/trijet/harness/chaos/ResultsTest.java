@@ -55,7 +55,7 @@ final class ResultsTest {
     }
 
     @Test
-    void a_line_reports_verdict_counts_and_silence() {
+    void a_result_row_shows_the_verdict_the_counts_and_the_outage_times() {
         var line = ResultTable.text(List.of(RUN)).lines().toList().get(1);
 
         assertThat(line.split(" +"))
@@ -81,21 +81,21 @@ final class ResultsTest {
     }
 
     @Test
-    void below_the_table_stands_what_is_wrong() {
+    void violations_are_listed_below_the_table() {
         assertThat(ResultTable.text(List.of(RUN)))
                 .contains("kill-leader (raft): 3 lost & gone")
                 .contains("n0 <id>");
     }
 
     @Test
-    void what_was_not_run_says_so() {
+    void a_scenario_that_was_not_run_is_shown_with_the_reason() {
         var result = ChaosResult.without("full-disk", "sync", Verdict.NOT_RUN, "needs root");
 
         assertThat(ResultTable.text(List.of(result))).contains("not run").contains("needs root");
     }
 
     @Test
-    void the_page_shows_faults_and_rate_and_takes_nothing_from_elsewhere() {
+    void the_timeline_page_shows_faults_and_rate_and_loads_no_external_resources() {
         var page = TimelinePage.html(List.of(RUN));
 
         assertThat(page)
@@ -109,7 +109,7 @@ final class ResultsTest {
     }
 
     @Test
-    void what_the_client_said_is_counted_without_its_numbers() {
+    void client_errors_are_grouped_with_their_numbers_masked() {
         var sent = List.of(ok("a", 0), rejected("busy for 30 ms"), rejected("not here"), rejected("busy for 7 ms"));
 
         assertThat(RunJudgement.rejections(sent))
@@ -124,7 +124,7 @@ final class ResultsTest {
     }
 
     @Test
-    void consumers_are_silent_for_as_long_as_something_acknowledged_waits_for_one_of_their_groups() {
+    void a_consumer_outage_is_the_longest_wait_of_an_acknowledged_message_for_a_group() {
         var sent = List.of(ok("a", 0), ok("a", 400), ok("b", 500), rejected("busy"));
         var given = List.of(
                 given("one", sent.get(0), 10),
@@ -163,7 +163,7 @@ final class ResultsTest {
     }
 
     @Test
-    void a_silence_counts_within_the_times_that_are_asked_for() {
+    void an_outage_is_clipped_to_the_requested_time_range() {
         var sent = List.of(ok("a", 0), ok("a", 900), ok("a", 1_000));
 
         assertThat(OutageTimes.longestMillis(sent, TimeUnit.MILLISECONDS.toNanos(500), Long.MAX_VALUE))

@@ -148,7 +148,7 @@ final class ClusterDirectoryTest {
     }
 
     @Test
-    void a_cluster_without_any_data_is_not_begun_anew_in_silence() throws Exception {
+    void a_formed_cluster_whose_data_is_missing_is_rejected_without_the_fresh_option() throws Exception {
         var directory = new ClusterDirectory(data());
         directory.prepare(plan(ClusterMode.RAFT, 3), FORMATS);
         assertThatThrownBy(() -> directory.prepare(plan(ClusterMode.RAFT, 3), FORMATS))
@@ -180,7 +180,7 @@ final class ClusterDirectoryTest {
     }
 
     @Test
-    void somebody_elses_directory_is_neither_used_nor_emptied() throws Exception {
+    void a_directory_with_foreign_files_is_neither_used_nor_emptied() throws Exception {
         Files.createDirectories(data());
         var photo = Files.writeString(data().resolve("photo.jpg"), "precious");
         var directory = new ClusterDirectory(data());

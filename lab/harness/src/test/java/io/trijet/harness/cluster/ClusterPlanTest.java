@@ -87,7 +87,7 @@ final class ClusterPlanTest {
     }
 
     @Test
-    void modes_are_read_by_their_words() {
+    void mode_names_are_parsed_regardless_of_case() {
         assertThat(ClusterMode.parse("Async")).isEqualTo(ClusterMode.ASYNC);
         assertThat(ClusterMode.parse("raft")).isEqualTo(ClusterMode.RAFT);
         assertThat(ClusterMode.parse("DLedger")).isEqualTo(ClusterMode.RAFT);

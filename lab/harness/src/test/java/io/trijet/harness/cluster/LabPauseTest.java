@@ -76,7 +76,7 @@ final class LabPauseTest {
     }
 
     @Test
-    void nodes_stand_still_until_the_command_is_done_which_is_said_in_one_line() throws Exception {
+    void the_labs_nodes_are_stopped_while_the_command_runs_and_this_is_reported_once() throws Exception {
         try (var _ = lab("--url", url()).hold(reported::add)) {
             assertThat(reported).containsExactly("your nodes n0, n1 are stopped (--beside-lab keeps them running)");
             assertThat(released.getCount()).isEqualTo(1);
@@ -85,14 +85,14 @@ final class LabPauseTest {
     }
 
     @Test
-    void a_lab_is_left_alone_where_that_is_wanted() throws Exception {
+    void the_beside_lab_option_leaves_the_lab_running() throws Exception {
         lab("--url", url(), "--beside-lab").hold(reported::add).close();
         assertThat(reported).isEmpty();
         assertThat(asked.getCount()).isEqualTo(1);
     }
 
     @Test
-    void a_lab_that_rejects_goes_on_and_where_there_is_none_nothing_is_said() throws Exception {
+    void a_lab_that_rejects_the_pause_is_reported_and_a_missing_lab_is_not() throws Exception {
         lab("--url", url() + "/elsewhere").hold(reported::add).close();
         assertThat(reported).singleElement().asString().contains("keeps running alongside this command");
         server.stop(0);

@@ -11,14 +11,14 @@ import org.junit.jupiter.api.Test;
 
 final class NodeCommandTest {
     @Test
-    void further_options_come_last_and_win() {
+    void extra_jvm_options_come_last_and_take_precedence() {
         var command = new NodeCommand(Path.of("java"), List.of("-Xmx256m", "-cp", "x")).with("  -Xmx2g  -Da=b ");
         assertThat(command.jvmArguments()).containsExactly("-Xmx256m", "-cp", "x", "-Xmx2g", "-Da=b");
         assertThat(command.heap()).isEqualTo("-Xmx2g");
     }
 
     @Test
-    void a_collector_for_all_java_programs_of_the_machine_stops_no_node() throws Exception {
+    void a_collector_in_java_tool_options_does_not_conflict_with_the_nodes_own() throws Exception {
         var line = new ArrayList<>(List.of(NodeCommand.ofThisProcess().java().toString()));
         line.addAll(NodeCommand.ofThisProcess().jvmArguments());
         line.add("-version");

@@ -18,14 +18,14 @@ final class NodeFileTest {
     }
 
     @Test
-    void an_own_setting_stands_in_place_of_the_usual_one() {
+    void a_custom_setting_replaces_the_default() {
         var lines = text(Map.of("segment-size", "1MiB")).lines().toList();
 
         assertThat(lines).contains("segment-size = 1MiB").doesNotContain("segment-size = 64MiB");
     }
 
     @Test
-    void an_own_setting_that_is_not_usual_is_added() {
+    void a_custom_setting_without_a_default_is_added() {
         assertThat(text(Map.of("scrub-every", "5s")).lines()).contains("scrub-every = 5s", "segment-size = 64MiB");
     }
 }

@@ -15,7 +15,7 @@ final class NodeLogFilesTest {
     private Path directory = Path.of("");
 
     @Test
-    void what_is_used_ends_with_the_last_byte_that_is_not_zero() throws IOException {
+    void the_used_bytes_end_at_the_last_non_zero_byte() throws IOException {
         var file = directory.resolve("00000000000000000000");
         var bytes = new byte[200_000];
         bytes[150_000] = 7;
@@ -25,7 +25,7 @@ final class NodeLogFilesTest {
     }
 
     @Test
-    void a_file_of_zeros_is_not_used() throws IOException {
+    void a_file_of_zeros_has_no_used_bytes() throws IOException {
         var file = directory.resolve("00000000000000000000");
         Files.write(file, new byte[100_000]);
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 final class PortBlockTest {
     @Test
-    void what_one_has_claimed_another_is_not_given_until_it_is_closed() throws Exception {
+    void a_claimed_port_block_cannot_be_claimed_again_until_it_is_closed() throws Exception {
         int first;
         try (var block = PortBlock.claim()) {
             first = block.first();

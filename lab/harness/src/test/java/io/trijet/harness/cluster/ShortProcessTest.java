@@ -13,7 +13,7 @@ final class ShortProcessTest {
     }
 
     @Test
-    void what_ends_in_time_is_reported_with_what_it_said() throws Exception {
+    void a_finished_process_reports_its_success_and_output() throws Exception {
         assertThat(run(Duration.ofMinutes(1), "echo formatted")).isEqualTo(new ShortProcess(true, "formatted"));
         assertThat(run(Duration.ofMinutes(1), "echo no room >&2; exit 3"))
                 .isEqualTo(new ShortProcess(false, "no room"));
@@ -21,7 +21,7 @@ final class ShortProcessTest {
 
     /// Its own child holds the pipe: that must not be waited for, either.
     @Test
-    void what_hangs_is_killed() throws Exception {
+    void a_hung_process_is_killed_at_its_timeout() throws Exception {
         var hung = run(Duration.ofSeconds(2), "echo begun; sleep 60 & echo $!; wait");
         assertThat(hung.succeeded()).isFalse();
         assertThat(hung.output()).startsWith("it hung for 2 s. begun");

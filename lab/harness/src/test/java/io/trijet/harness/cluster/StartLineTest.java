@@ -29,7 +29,7 @@ final class StartLineTest {
     }
 
     @Test
-    void what_is_too_long_for_a_line_is_cut() {
+    void an_overlong_line_is_truncated() {
         assertThat(StartLine.truncate("x".repeat(79))).hasSize(79).doesNotContain("…");
         assertThat(StartLine.truncate("x".repeat(80))).hasSize(79).endsWith("…");
     }

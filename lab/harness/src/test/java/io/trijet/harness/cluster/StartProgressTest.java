@@ -28,7 +28,7 @@ final class StartProgressTest {
 
     /// As on a machine where a node gets a twentieth of a processor.
     @Test
-    void slow_work_before_the_log_is_read_adds_up() {
+    void small_amounts_of_cpu_time_before_the_log_is_read_add_up_to_progress() {
         var progress = after(n0("starts", NO_LOG, 0));
         for (int second = 2; second <= 20; second++)
             progress = progress.next(n0("starts", NO_LOG, (second - 1) * 0.05), second * SECOND);
@@ -39,14 +39,14 @@ final class StartProgressTest {
     }
 
     @Test
-    void a_node_that_has_read_its_log_and_only_idles_stands_still() {
+    void an_idle_node_that_has_read_its_log_makes_no_progress() {
         var progress = after(n0("no majority", OptionalLong.of(96), 2))
                 .next(n0("no majority", OptionalLong.of(96), 9), 50 * SECOND);
         assertThat(standsStillFor(progress, 50)).isEqualTo(49);
     }
 
     @Test
-    void another_reason_a_longer_log_and_another_process_are_progress() {
+    void a_changed_reason_a_longer_log_or_a_new_process_counts_as_progress() {
         var progress = after(n0("group broker-a has no leader", OptionalLong.of(96), 2));
         assertThat(standsStillFor(progress.next(n0("", OptionalLong.of(96), 2), 30 * SECOND), 30))
                 .isZero();
@@ -58,14 +58,14 @@ final class StartProgressTest {
     }
 
     @Test
-    void a_reason_that_counts_the_seconds_is_no_progress() {
+    void a_reason_that_changes_only_in_its_seconds_is_not_progress() {
         var progress = after(n0("n1 is silent for 3 s", OptionalLong.of(96), 2))
                 .next(n0("n1 is silent for 40 s", OptionalLong.of(96), 2), 40 * SECOND);
         assertThat(standsStillFor(progress, 40)).isEqualTo(39);
     }
 
     @Test
-    void one_node_that_moves_is_enough() {
+    void progress_on_one_node_counts_for_the_cluster() {
         var still = new Observation(1, "starts", NO_LOG, 0);
         var progress = after(Map.of("n0", still, "n1", new Observation(2, "starts", NO_LOG, 0)))
                 .next(Map.of("n0", still, "n1", new Observation(2, "", OptionalLong.of(0), 0)), 30 * SECOND);
@@ -73,7 +73,7 @@ final class StartProgressTest {
     }
 
     @Test
-    void people_read_which_nodes_wait_for_what() {
+    void the_description_groups_nodes_by_their_reason_for_waiting() {
         var recovering = new Observation(1, "the log is being recovered", NO_LOG, 0);
         var progress =
                 after(Map.of("n0", recovering, "n1", recovering, "n2", new Observation(3, "", OptionalLong.of(0), 0)));

@@ -34,7 +34,7 @@ final class SwitchTimesTest {
     }
 
     @Test
-    void phases_follow_each_other_and_their_sum_is_the_whole() {
+    void a_failover_is_split_into_consecutive_phases() {
         var times = SwitchTimes.NONE.and(
                 AWAY_FROM_N0,
                 List.of(
@@ -50,7 +50,7 @@ final class SwitchTimesTest {
     }
 
     @Test
-    void what_came_before_the_fault_after_the_switch_or_from_the_failed_node_is_no_part_of_it() {
+    void events_before_the_fault_after_the_switch_or_from_the_failed_node_are_ignored() {
         var times = SwitchTimes.NONE.and(
                 AWAY_FROM_N0,
                 List.of(
@@ -60,7 +60,7 @@ final class SwitchTimesTest {
     }
 
     @Test
-    void a_node_that_was_started_again_after_the_election_is_no_part_of_it() {
+    void events_of_a_node_restarted_after_the_election_are_ignored() {
         var leader = account("n1", "1100 leads 2", "1130 safe 2");
         var again = account("n2", "8000 leaderless 2", "8100 follows 2");
         assertThat(SwitchTimes.NONE.and(AWAY_FROM_N0, List.of(again, leader)).millis())
@@ -71,7 +71,7 @@ final class SwitchTimesTest {
     }
 
     @Test
-    void what_was_read_before_is_not_forgotten() {
+    void times_from_earlier_observations_are_retained() {
         var early = SwitchTimes.NONE.and(AWAY_FROM_N0, List.of(account("n2", "1020 leaderless 1", "1120 follows 2")));
         var all = early.and(AWAY_FROM_N0, List.of(account("n1", "1100 leads 2", "1130 safe 2")));
         assertThat(all)

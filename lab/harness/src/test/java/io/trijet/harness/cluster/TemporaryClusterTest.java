@@ -12,7 +12,7 @@ final class TemporaryClusterTest {
     private Path directory;
 
     @Test
-    void nothing_is_made_before_somebody_would_delete_it() throws ClusterException {
+    void choosing_a_location_creates_no_directory_yet() throws ClusterException {
         var place = TemporaryCluster.place(directory.resolve("others"), "trijet-test-");
         assertThat(directory).isEmptyDirectory();
         TemporaryCluster.create(place);

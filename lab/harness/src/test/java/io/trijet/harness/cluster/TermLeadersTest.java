@@ -33,7 +33,7 @@ final class TermLeadersTest {
     }
 
     @Test
-    void two_leaders_of_one_term_are_found_whether_they_lead_still_or_report_it_later() {
+    void two_leaders_of_one_term_are_found_from_current_roles_or_past_changes() {
         leaders.note("n0", row("broker-a", "leader", 4, ""));
         leaders.note("n1", row("broker-a", "follower", 5, change("leads", 4)));
         assertThat(leaders.contested()).containsExactly("broker-a in term 4: n0, n1");

@@ -13,12 +13,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ChartTest {
     @ParameterizedTest
     @CsvSource({"7678, 2000", "5, 1", "8.3, 2", "375, 100", "0.9, 0.2", "10000, 2000"})
-    void marks_stand_at_round_numbers_at_most_five_of_them(double max, double step) {
+    void an_axis_has_at_most_five_ticks_at_round_numbers(double max, double step) {
         assertThat(Chart.step(max)).isCloseTo(step, within(1e-9));
     }
 
     @Test
-    void without_a_dot_there_is_still_a_chart() {
+    void a_chart_is_rendered_without_data_points() {
         var axes = new Chart.Axes("seconds", "messages/s", Chart::plain);
         assertThat(Chart.svg(axes, List.of(new Chart.Line("raft", List.of(), Optional.empty()))))
                 .contains("raft", "messages/s over seconds");

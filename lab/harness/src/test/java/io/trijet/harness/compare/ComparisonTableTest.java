@@ -23,7 +23,7 @@ final class ComparisonTableTest {
     }
 
     @Test
-    void what_was_not_tried_says_so() {
+    void figures_that_were_not_measured_are_shown_as_not_tried() {
         var fast = Results.speedOnly("async");
         assertThat(cells("write TPS", fast)).containsExactly("12,346");
         for (var title :
@@ -32,7 +32,7 @@ final class ComparisonTableTest {
     }
 
     @Test
-    void a_cluster_that_helped_itself_is_distinguished_from_one_that_was_helped() {
+    void an_automatic_failover_is_distinguished_from_a_manual_one() {
         var results = new ModeResult[] {Results.automatic("raft"), Results.helped("async"), Results.inVain("single")};
         assertThat(cells("failover", results)).containsExactly("automatic", "manual", "manual");
         assertThat(cells("switch time", results)).containsExactly("312 ms", "not in 10 s", "not in 10 s");
@@ -42,7 +42,7 @@ final class ComparisonTableTest {
     }
 
     @Test
-    void two_writers_are_called_so_and_one_node_cannot_be_split() {
+    void the_split_brain_row_shows_one_writer_two_writers_or_not_tried() {
         var results = new ModeResult[] {Results.automatic("raft"), Results.helped("async"), Results.inVain("single")};
         assertThat(cells("split brain tried", results))
                 .containsExactly("one writer", "two writers", "not tried: one node");
@@ -58,7 +58,7 @@ final class ComparisonTableTest {
     }
 
     @Test
-    void one_result_is_reported_by_what_was_tried() {
+    void a_single_result_lists_only_the_measured_figures() {
         assertThat(ComparisonTable.lines(Results.speedOnly("async")))
                 .contains("write TPS: 12,346")
                 .noneMatch(line -> line.contains("not tried"));
@@ -78,7 +78,7 @@ final class ComparisonTableTest {
     }
 
     @Test
-    void another_product_stands_under_ours_and_the_ratio_under_both() {
+    void another_products_figures_and_the_ratios_are_listed_below_ours() {
         var results = new ModeResult[] {
             Results.runs(Contender.ours(ClusterMode.SINGLE), 20_000, 30_000, 24_000),
             Results.runs(Contender.theirs(ClusterMode.SINGLE), 10_000, 10_000, 8_000),
@@ -95,7 +95,7 @@ final class ComparisonTableTest {
     }
 
     @Test
-    void with_another_product_the_table_still_fits_a_terminal_and_says_what_stood_there() {
+    void a_table_with_another_product_fits_a_terminal_and_describes_that_product() {
         var all = new ArrayList<ModeResult>();
         for (var mode : ClusterMode.values()) {
             all.add(Results.helped(mode.word()));
@@ -107,7 +107,7 @@ final class ComparisonTableTest {
     }
 
     @Test
-    void what_another_product_used_nothing_of_has_no_ratio() {
+    void no_ratio_is_computed_against_a_zero_figure() {
         var ours = Results.runs(Contender.ours(ClusterMode.SYNC), 10_000);
         var theirs = Results.runs(Contender.theirs(ClusterMode.SYNC), Double.POSITIVE_INFINITY);
         assertThat(Ratio.all(ours, theirs)).extracting(Ratio::figure).containsExactly("throughput");

@@ -25,7 +25,7 @@ final class ReportPageTest {
     }
 
     @Test
-    void it_is_well_formed_and_asks_for_nothing_from_elsewhere() throws Exception {
+    void the_page_is_well_formed_and_loads_no_external_resources() throws Exception {
         var page = page(Results.automatic("raft"), Results.helped("async"), Results.speedOnly("sync"));
         var document = parsed(page);
         assertThat(document.getElementsByTagName("svg").getLength()).isEqualTo(3);
@@ -35,7 +35,7 @@ final class ReportPageTest {
     }
 
     @Test
-    void it_names_the_command_the_machine_and_where_the_leader_was_killed() {
+    void the_page_names_the_command_the_machine_and_the_leader_kill() {
         var page = page(Results.automatic("raft"));
         assertThat(page)
                 .contains(
@@ -47,7 +47,7 @@ final class ReportPageTest {
     }
 
     @Test
-    void it_does_not_call_a_node_dead_that_the_operator_had_to_start() {
+    void the_page_says_if_the_killed_node_was_restarted() {
         assertThat(page(Results.automatic("raft"), Results.inVain("single")))
                 .contains("stays down until the end, but was restarted in single.");
         assertThat(page(Results.automatic("raft"), Results.helped("async"))).contains("stays down until the end.");
@@ -71,7 +71,7 @@ final class ReportPageTest {
     }
 
     @Test
-    void a_rate_is_the_growth_between_two_looks() {
+    void a_rate_is_the_increase_between_two_samples() {
         assertThat(ReportPage.rates(
                         List.of(new Point(0, 0), new Point(0.5, 100), new Point(0.5, 100), new Point(1, 400))))
                 .containsExactly(new Dot(0.5, 200), new Dot(1, 600));

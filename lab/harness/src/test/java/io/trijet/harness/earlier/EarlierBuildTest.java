@@ -114,7 +114,7 @@ final class EarlierBuildTest {
     }
 
     @Test
-    void both_builds_are_asked_the_same_without_the_options_of_the_comparison() {
+    void both_builds_get_the_same_arguments_without_the_comparison_options() {
         var typed = List.of(
                 "bench",
                 "--against",

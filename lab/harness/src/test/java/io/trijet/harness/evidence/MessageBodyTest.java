@@ -31,7 +31,7 @@ final class MessageBodyTest {
     }
 
     @Test
-    void what_others_sent_is_not_ours() {
+    void a_foreign_body_is_not_recognized_as_ours() {
         assertThat(MessageBody.isOurs("hello".getBytes(StandardCharsets.UTF_8))).isFalse();
         assertThat(MessageBody.isOurs(new byte[200])).isFalse();
     }

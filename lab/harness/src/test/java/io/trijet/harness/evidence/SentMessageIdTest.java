@@ -20,7 +20,7 @@ final class SentMessageIdTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", RUN, RUN + "-1", RUN + "-1-2-3", RUN + "-x-2", RUN + "--1-2", "0123456789AB-1-2"})
-    void what_is_no_id_is_rejected(String text) {
+    void a_malformed_id_is_rejected(String text) {
         assertThatThrownBy(() -> SentMessageId.parse(text)).isInstanceOf(IllegalArgumentException.class);
     }
 

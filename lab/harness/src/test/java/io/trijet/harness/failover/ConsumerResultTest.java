@@ -40,7 +40,7 @@ final class ConsumerResultTest {
     }
 
     @Test
-    void messages_that_were_on_their_way_do_not_end_the_gap_of_a_struck_shard() {
+    void deliveries_already_in_flight_do_not_end_the_gap_of_a_failed_shard() {
         var result = ConsumerResult.of(
                 List.of(
                         given(A, 0, 900),
@@ -64,7 +64,7 @@ final class ConsumerResultTest {
     }
 
     @Test
-    void what_is_given_twice_from_one_place_was_redelivered() {
+    void a_repeated_delivery_of_the_same_offset_counts_as_redelivered() {
         var result = ConsumerResult.of(
                 List.of(given(A, 0, 1), given(A, 0, 2), given(A, 0, 3), given(B, 0, 4)), List.of(), watch());
         assertThat(result.delivered()).isEqualTo(4);
@@ -72,7 +72,7 @@ final class ConsumerResultTest {
     }
 
     @Test
-    void what_was_acknowledged_and_not_given_as_it_was_sent_was_skipped() {
+    void an_acknowledged_message_that_is_not_delivered_intact_counts_as_skipped() {
         var unreadable = new DeliveredMessage("g", new MessagePlace(A, 2), Optional.empty(), 0, nanos(3));
         var another = new DeliveredMessage("g", new MessagePlace(A, 3), Optional.of(id(4)), 0, nanos(4));
         var result = ConsumerResult.of(

@@ -33,7 +33,7 @@ final class GapsTest {
     }
 
     @Test
-    void a_histogram_shows_the_ranges_that_hold_something_and_those_between() {
+    void a_histogram_shows_the_buckets_from_the_first_to_the_last_non_empty_one() {
         var text = Histogram.of("gaps", List.of(100L, 101L, 400L, 20_000L));
         assertThat(text.lines().map(String::strip))
                 .startsWith("gaps", "<= 100 ms    1  #", "<= 200 ms    1  #", "<= 300 ms    0", "<= 500 ms    1  #")

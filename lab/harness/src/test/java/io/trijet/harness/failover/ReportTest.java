@@ -96,7 +96,7 @@ final class ReportTest {
     }
 
     @Test
-    void a_skipped_message_is_a_broken_promise_and_a_gap_without_an_end_is_marked() {
+    void a_skipped_message_violates_the_guarantee_and_an_unfinished_gap_is_marked() {
         var trial = trial(1, 200, 150L, 0);
         var late = report(withConsumer(trial, new ConsumerResult(45_100, 30, false, 10, 0, 0)));
         assertThat(late.summary().sound()).isTrue();

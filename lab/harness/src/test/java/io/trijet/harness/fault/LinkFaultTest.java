@@ -37,7 +37,7 @@ final class LinkFaultTest {
     }
 
     @Test
-    void a_delay_holds_nothing_back_for_ever() {
+    void a_delay_fault_does_not_cut_the_link() {
         var setting = LinkFault.of(FaultKind.DELAY, "n0", "n1", new Direction("n0", "n2"));
 
         assertThat(setting.isCut()).isFalse();

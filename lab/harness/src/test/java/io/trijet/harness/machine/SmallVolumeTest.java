@@ -59,7 +59,7 @@ final class SmallVolumeTest {
     }
 
     @Test
-    void a_directory_that_moved_can_be_filled_to_the_last_byte_and_comes_back_with_what_was_written() throws Exception {
+    void a_directory_moved_to_a_small_volume_can_be_filled_and_is_restored_with_its_writes() throws Exception {
         volume().move();
         assertContent();
         assertThat(volume().needsRestore()).isTrue();
@@ -76,7 +76,7 @@ final class SmallVolumeTest {
 
     /// The file system is there, but nothing is mounted any more.
     @Test
-    void after_a_reboot_it_comes_back() throws Exception {
+    void the_directory_is_restored_after_its_volume_was_unmounted() throws Exception {
         volume().move();
         volume().fill();
         assertThat(volume().isInPlace()).isTrue();
@@ -87,7 +87,7 @@ final class SmallVolumeTest {
     }
 
     @Test
-    void a_move_that_died_before_the_file_system_had_all_is_undone() throws Exception {
+    void a_move_interrupted_before_the_volume_was_complete_is_undone() throws Exception {
         Files.move(data, beside.resolve("n1.aside"));
         Files.createDirectory(data);
         Files.writeString(beside.resolve("n1.volume.new"), "not whole");
@@ -97,7 +97,7 @@ final class SmallVolumeTest {
     }
 
     @Test
-    void a_move_that_died_while_it_cleared_away_is_undone_from_the_file_system() throws Exception {
+    void a_move_interrupted_during_cleanup_is_restored_from_the_volume() throws Exception {
         volume().move();
         Files.createDirectories(beside.resolve("n1.aside").resolve("log"));
         volume().restore();
@@ -106,7 +106,7 @@ final class SmallVolumeTest {
 
     /// As a process does that is started where nothing is mounted.
     @Test
-    void what_somebody_wrote_below_the_file_system_is_not_taken_for_the_content() throws Exception {
+    void files_written_under_an_unmounted_mount_point_are_not_restored() throws Exception {
         volume().move();
         ShortProcess.require("umount", data.toString());
         Files.writeString(data.resolve("stray"), "nobody's");
@@ -116,7 +116,7 @@ final class SmallVolumeTest {
     }
 
     @Test
-    void a_return_that_died_before_all_was_copied_begins_again() throws Exception {
+    void a_restore_interrupted_while_copying_starts_again() throws Exception {
         volume().move();
         Files.createDirectories(beside.resolve("n1.back"));
         volume().restore();
@@ -124,7 +124,7 @@ final class SmallVolumeTest {
     }
 
     @Test
-    void a_return_that_died_after_all_was_copied_is_brought_to_its_end() throws Exception {
+    void a_restore_interrupted_after_copying_is_completed() throws Exception {
         Files.move(data, beside.resolve("n1.back"));
         assertThat(SmallVolume.leftIn(beside)).containsExactly("n1");
         assertThat(volume().isInPlace()).isFalse();
@@ -133,7 +133,7 @@ final class SmallVolumeTest {
     }
 
     @Test
-    void while_somebody_writes_it_does_not_come_back_and_stays_usable() throws Exception {
+    void a_restore_fails_while_a_file_is_open_and_succeeds_afterwards() throws Exception {
         volume().move();
         try (var writer = Files.newOutputStream(data.resolve("log").resolve("segment"), StandardOpenOption.APPEND)) {
             assertThatThrownBy(() -> volume().restore()).hasMessageContaining("busy");
@@ -145,7 +145,7 @@ final class SmallVolumeTest {
     }
 
     @Test
-    void so_much_is_moved_and_one_byte_more_is_rejected_and_stays() throws Exception {
+    void a_directory_one_byte_above_the_limit_is_rejected_and_left_in_place() throws Exception {
         var said = ShortProcess.require("du", "-s", "-B1", data.toString());
         long bytes = Long.parseLong(said.split("\t", 2)[0]);
         assertThatThrownBy(() -> new SmallVolume(data, beside, bytes - 1).move())
@@ -157,7 +157,7 @@ final class SmallVolumeTest {
     }
 
     @Test
-    void where_nothing_moved_nothing_happens() throws Exception {
+    void restoring_a_directory_that_was_never_moved_changes_nothing() throws Exception {
         volume().restore();
         assertIsBack();
     }

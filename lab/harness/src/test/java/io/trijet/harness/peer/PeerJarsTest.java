@@ -45,7 +45,7 @@ final class PeerJarsTest {
     }
 
     @Test
-    void what_was_fetched_is_found_again() throws Exception {
+    void fetched_jars_are_found_in_the_cache() throws Exception {
         var jars = jars(PLACE + "for part in namesrv broker proxy; do touch $place/rocketmq-$part-5.5.0.jar; done\n");
         assertThat(jars.find()).isEmpty();
         var place = jars.fetch();
@@ -57,7 +57,7 @@ final class PeerJarsTest {
     }
 
     @Test
-    void each_product_names_what_maven_reads() throws Exception {
+    void each_product_has_a_pom_for_its_jars() throws Exception {
         for (var product : PeerProduct.values())
             try (var pom = PeerJars.class.getResourceAsStream(product.word() + "-pom.xml")) {
                 assertThat(pom).isNotNull();
@@ -70,7 +70,7 @@ final class PeerJarsTest {
     }
 
     @Test
-    void without_maven_it_says_so_and_leaves_nothing() throws Exception {
+    void a_missing_maven_is_reported_and_leaves_no_files() throws Exception {
         var failure =
                 failure(new PeerJars(PeerProduct.ROCKETMQ, directory.resolve("cache/rocketmq"), "/no/such/maven"));
         assertThat(failure.code()).isEqualTo(ExitCode.CONFIGURATION);
@@ -80,7 +80,7 @@ final class PeerJarsTest {
     }
 
     @Test
-    void a_download_that_fails_is_reported_in_mavens_words_and_leaves_nothing_half() throws Exception {
+    void a_failed_download_reports_mavens_error_and_leaves_no_partial_files() throws Exception {
         var jars = jars(PLACE + "touch $place/rocketmq-namesrv-5.5.0.jar\n"
                 + "echo '[WARNING] slow'; echo '[ERROR] no route to the repository'; echo '[ERROR] more'; exit 1\n");
         var failure = failure(jars);
@@ -92,7 +92,7 @@ final class PeerJarsTest {
     }
 
     @Test
-    void a_maven_that_claims_success_is_not_believed() throws Exception {
+    void a_maven_run_that_exits_cleanly_without_the_jars_fails() throws Exception {
         var failure = failure(jars(PLACE));
         assertThat(failure).hasMessageContaining("did not");
         assertNothingIsLeft();

@@ -30,7 +30,7 @@ final class RocketMqPlanTest {
 
     @ParameterizedTest
     @EnumSource
-    void it_has_as_many_brokers_as_our_mode_has_nodes_and_no_port_twice(ClusterMode mode) {
+    void the_plan_has_as_many_brokers_as_our_mode_has_nodes_and_no_duplicate_port(ClusterMode mode) {
         var plan = plan(mode, Flush.SYNC);
         assertThat(plan.brokers()).hasSize(mode.defaultNodes());
         var ports = new ArrayList<>(List.of(20_000));
@@ -59,7 +59,7 @@ final class RocketMqPlanTest {
     }
 
     @Test
-    void both_sides_flush_alike() {
+    void rocketmq_gets_the_same_flush_mode_as_our_cluster() {
         assertThat(config(plan(ClusterMode.SINGLE, Flush.SYNC), 0))
                 .contains("brokerRole=ASYNC_MASTER\n", "flushDiskType=SYNC_FLUSH\n")
                 .doesNotContain("inSyncReplicas");
@@ -127,7 +127,7 @@ final class RocketMqPlanTest {
     }
 
     @Test
-    void raft_is_dledger_and_says_that_it_flushes_later_whatever_was_asked() {
+    void raft_maps_to_dledger_and_the_description_notes_its_asynchronous_flush() {
         var plan = plan(ClusterMode.RAFT, Flush.SYNC);
         assertThat(config(plan, 1))
                 .contains(

@@ -61,7 +61,7 @@ final class RelayTest {
     }
 
     @Test
-    void untouched_it_passes_on_what_either_says_and_that_one_has_closed() throws Exception {
+    void a_relay_without_faults_passes_data_and_closes_in_both_directions() throws Exception {
         var ends = connect();
         say(ends.dialled(), 7);
         assertThat(ends.accepted().getInputStream().read()).isEqualTo(7);
@@ -72,7 +72,7 @@ final class RelayTest {
     }
 
     @Test
-    void a_cut_holds_one_direction_back_and_healing_lets_it_go_on() throws Exception {
+    void a_cut_holds_back_one_direction_until_it_is_healed() throws Exception {
         var ends = connect();
         forth.set(Flow.Setting.CUT);
         say(ends.dialled(), 7);
@@ -93,7 +93,7 @@ final class RelayTest {
     }
 
     @Test
-    void what_is_delayed_arrives() throws Exception {
+    void delayed_data_still_arrives() throws Exception {
         var ends = connect();
         forth.set(Flow.Setting.late(20));
         say(ends.dialled(), 7);
@@ -101,7 +101,7 @@ final class RelayTest {
     }
 
     @Test
-    void whoever_dials_a_member_that_is_not_there_is_closed() throws Exception {
+    void a_connection_to_an_absent_member_is_closed() throws Exception {
         int nobody;
         try (var gone = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             nobody = gone.getLocalPort();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 final class RelaysTest {
     @Test
-    void the_process_that_dialled_is_known() throws Exception {
+    void the_dialling_process_is_identified_by_its_socket() throws Exception {
         try (var listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 var dialled = new Socket(InetAddress.getLoopbackAddress(), listener.getLocalPort());
                 var accepted = listener.accept()) {

@@ -20,7 +20,7 @@ class PollingTest {
     }
 
     @Test
-    void the_first_wanted_answer_is_returned_and_the_last_one_when_the_time_is_over() throws InterruptedException {
+    void polling_returns_the_first_accepted_result_or_the_last_one_at_the_timeout() throws InterruptedException {
         assertThat(Polling.poll(LONG, PAUSE, asked::incrementAndGet, answer -> answer == 3))
                 .isEqualTo(3);
         assertThat(Polling.poll(Duration.ZERO, PAUSE, asked::incrementAndGet, _ -> false))
@@ -28,7 +28,7 @@ class PollingTest {
     }
 
     @Test
-    void what_is_rejected_is_tried_again_until_the_time_is_over() throws Exception {
+    void a_failing_action_is_retried_until_the_timeout() throws Exception {
         Polling.retry(LONG, PAUSE, () -> failUntil(3));
         assertThat(asked).hasValue(3);
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 final class RepeatedTaskTest {
     @Test
-    void one_follows_the_other() throws InterruptedException {
+    void the_task_runs_repeatedly() throws InterruptedException {
         var left = new CountDownLatch(3);
         try (var rounds = RepeatedTask.withFixedDelay(Duration.ofMillis(1), "test", left::countDown)) {
             rounds.start();
@@ -38,7 +38,7 @@ final class RepeatedTaskTest {
     }
 
     @Test
-    void what_never_began_is_closed_at_once() {
+    void a_task_that_was_never_started_closes_without_running() {
         var hasRun = new AtomicBoolean();
         RepeatedTask.withFixedDelay(Duration.ZERO, "test", () -> hasRun.set(true))
                 .close();

@@ -81,7 +81,7 @@ final class EventStreamTest {
     }
 
     @Test
-    void a_listener_gets_the_state_at_once_and_then_what_happens_with_its_number() throws Exception {
+    void a_listener_gets_the_state_at_once_and_then_numbered_events() throws Exception {
         serve(LIMITS);
         stream.publish(state(42));
         var reader = listening();
@@ -103,7 +103,7 @@ final class EventStreamTest {
     }
 
     @Test
-    void a_listener_that_comes_back_gets_all_that_it_missed_first() throws Exception {
+    void a_reconnecting_listener_first_gets_the_events_that_it_missed() throws Exception {
         serve(LIMITS);
         for (int i = 1; i <= 3; i++) happen("number " + i);
         var reader = listen(Optional.of(1_001L));
@@ -114,7 +114,7 @@ final class EventStreamTest {
     }
 
     @Test
-    void a_listener_that_has_received_only_a_state_misses_nothing_either() throws Exception {
+    void a_listener_that_reconnects_after_only_a_state_misses_no_event() throws Exception {
         serve(LIMITS);
         stream.publish(state(42));
         long last = Long.parseLong(listen(Optional.empty()).next().id());
@@ -125,7 +125,7 @@ final class EventStreamTest {
     }
 
     @Test
-    void one_that_missed_more_than_is_kept_is_notified_where_it_begins_again() throws Exception {
+    void a_listener_that_missed_more_than_is_retained_gets_a_reset_event() throws Exception {
         serve(LIMITS);
         for (int i = 0; i < EventLog.KEPT + 1; i++) happen("number " + i);
         var reader = listen(Optional.of(1_000L));
@@ -145,7 +145,7 @@ final class EventStreamTest {
     }
 
     @Test
-    void as_many_listen_as_may_and_one_more_is_rejected_until_one_goes() throws Exception {
+    void a_listener_above_the_limit_is_rejected_until_another_leaves() throws Exception {
         serve(LIMITS);
         listening();
         var second = listening();
@@ -159,7 +159,7 @@ final class EventStreamTest {
     }
 
     @Test
-    void one_that_does_not_read_is_disconnected_and_the_others_are_not() throws Exception {
+    void a_listener_that_does_not_read_is_disconnected_and_the_others_are_not() throws Exception {
         serve(LIMITS);
         var slow = listening();
         var quick = listening();
@@ -178,7 +178,7 @@ final class EventStreamTest {
     }
 
     @Test
-    void one_whose_connection_takes_nothing_for_too_long_is_disconnected() throws Exception {
+    void a_listener_whose_connection_stalls_for_too_long_is_disconnected() throws Exception {
         serve(new EventStream.Limits(2, 1_000, LONG, Duration.ofMillis(1)));
         listening();
         var large = "x".repeat(1 << 20);
@@ -190,7 +190,7 @@ final class EventStreamTest {
     }
 
     @Test
-    void of_many_states_a_listener_gets_the_newest() throws Exception {
+    void a_listener_gets_states_in_order_and_ends_with_the_newest() throws Exception {
         serve(LIMITS);
         var reader = listening();
         for (int i = 1; i <= 1_000; i++) stream.publish(state(i));

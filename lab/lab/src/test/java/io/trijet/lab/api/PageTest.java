@@ -61,7 +61,7 @@ final class PageTest {
     }
 
     @Test
-    void a_browser_gets_the_dashboard_and_keeps_nothing_of_the_page_itself() throws Exception {
+    void a_browser_gets_the_dashboard_page_with_no_store_and_a_content_security_policy() throws Exception {
         var page = get("/", "text/html,application/xhtml+xml,*/*;q=0.8");
         assertThat(page.statusCode()).isEqualTo(200);
         assertThat(header(page, "Content-Type")).isEqualTo("text/html; charset=utf-8");
@@ -71,7 +71,7 @@ final class PageTest {
     }
 
     @Test
-    void what_the_page_names_is_served_with_its_type_and_kept_for_ever() throws Exception {
+    void assets_are_served_with_their_content_type_and_cached_as_immutable() throws Exception {
         var page = get("/", "text/html").body();
         var names = Pattern.compile("/assets/[^\"]+\\.(js|css|svg)").matcher(page);
         int count = 0;
@@ -93,7 +93,7 @@ final class PageTest {
     }
 
     @Test
-    void curl_gets_a_short_list_of_all_there_is() throws Exception {
+    void curl_gets_a_plain_text_list_of_the_routes() throws Exception {
         var text = get("/", "*/*");
         var base = "http://localhost:" + port;
         assertThat(header(text, "Content-Type")).isEqualTo("text/plain; charset=utf-8");
@@ -114,7 +114,7 @@ final class PageTest {
     }
 
     @Test
-    void the_wrong_method_gets_the_right_one_in_its_error() throws Exception {
+    void a_wrong_method_gets_405_with_the_allowed_methods() throws Exception {
         var answer = ask("GET", "/v1/nodes/n1/stop");
         assertThat(answer.statusCode()).isEqualTo(405);
         assertThat(header(answer, "Allow")).isEqualTo("POST");
@@ -125,7 +125,7 @@ final class PageTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/", "/v1/cluster", "/v1/nodes/n1"})
-    void a_head_is_a_get_without_its_body(String path) throws Exception {
+    void a_head_request_gets_the_response_of_a_get_without_its_body(String path) throws Exception {
         var head = ask("HEAD", path);
         var get = ask("GET", path);
         assertThat(head.statusCode()).isEqualTo(get.statusCode());
@@ -136,7 +136,7 @@ final class PageTest {
     }
 
     @Test
-    void a_head_runs_nothing() throws Exception {
+    void a_head_request_does_not_run_the_action() throws Exception {
         assertThat(ask("HEAD", "/run").statusCode()).isEqualTo(200);
         assertThat(runs).hasValue(0);
         assertThat(ask("GET", "/run").statusCode()).isEqualTo(200);
@@ -152,7 +152,7 @@ final class PageTest {
                 "/assets/..%2F..%2FPage.class",
                 "/assets/.js"
             })
-    void nothing_else_is_served(String path) throws Exception {
+    void other_paths_return_404(String path) throws Exception {
         assertThat(get(path, "*/*").statusCode()).isEqualTo(404);
     }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 final class WatchTest {
     @Test
-    void what_the_producer_suffered_is_reported_once_a_second_and_outages_with_their_length() {
+    void failed_sends_and_outages_are_reported_as_events() {
         var meter = new SendMeter.IntervalStats(
                 3, 2, Optional.empty(), Optional.empty(), List.of(new SendMeter.Outage(5_700, 700)));
         assertThat(Watch.events(meter, 6_000))

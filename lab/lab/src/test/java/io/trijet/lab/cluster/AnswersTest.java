@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 final class AnswersTest {
     @Test
-    void of_what_a_node_says_of_a_replica_only_its_progress_is_reported() {
+    void a_replica_report_is_reduced_to_its_progress_fields() {
         var replica = new ReplicaReport(
                 "n1",
                 "follower",

@@ -18,7 +18,7 @@ final class FaultRequestTest {
     }
 
     @Test
-    void what_a_kind_takes_is_passed_on() {
+    void a_fault_request_is_parsed_with_its_peer_and_parameters() {
         assertThat(request("{\"kind\":\"delay\",\"node\":\"n0\",\"peer\":\"n1\",\"parameters\":{\"millis\":100}}"))
                 .isEqualTo(new FaultRequest(LabFaultKind.DELAY, "n0", Optional.of("n1"), 100, 0));
         assertThat(request("{\"kind\":\"isolate\",\"node\":\"n0\",\"peer\":null,\"parameters\":{}}"))
@@ -39,7 +39,7 @@ final class FaultRequestTest {
                 "{'node':'n0'}; 'kind'; {\"kind\":\"pause\"}",
             },
             quoteCharacter = '`')
-    void what_it_does_not_take_is_rejected_and_not_passed_over(String json, String named, String hint) {
+    void a_field_that_the_fault_kind_does_not_accept_is_rejected(String json, String named, String hint) {
         assertThatThrownBy(() -> request(json.replace('\'', '"')))
                 .asInstanceOf(type(LabProblem.class))
                 .satisfies(problem -> assertThat(problem.status()).isEqualTo(400))

@@ -108,7 +108,7 @@ final class FaultsTest {
     }
 
     @Test
-    void healing_one_of_two_leaves_what_the_other_breaks() throws Exception {
+    void healing_one_of_two_overlapping_faults_leaves_the_other_in_effect() throws Exception {
         var first = faults.inject(request("cut", "n0", "n1"));
         faults.inject(request("isolate", "n1", ""));
         assertThat(faults.heal(first.id())).isEqualTo(1);
@@ -124,7 +124,7 @@ final class FaultsTest {
     }
 
     @Test
-    void a_paused_node_goes_on_when_healed_and_one_that_goes_on_by_other_means_is_no_fault() throws Exception {
+    void healing_resumes_a_paused_node_and_a_fault_ends_if_its_node_runs_again() throws Exception {
         faults.inject(request("pause", "n0", ""));
         faults.inject(request("kill", "n1", ""));
         assertThat(running).containsExactly("n2");
@@ -138,7 +138,7 @@ final class FaultsTest {
     }
 
     @Test
-    void a_wiped_disk_is_no_state_that_could_be_healed() throws Exception {
+    void a_wipe_is_not_listed_as_an_active_fault() throws Exception {
         faults.inject(request("wipe", "n2", ""));
         assertThat(faults.active()).isEmpty();
         assertThat(reported).containsExactly("done: wipe", "Fault: n2 has lost its disk.");
@@ -146,7 +146,7 @@ final class FaultsTest {
 
     @ParameterizedTest
     @CsvSource({"cut, n0, ''", "cut, n0, n0", "cut, n0, n7", "cut, n7, n0", "cut-link, n0, ''", "melt, n0, ''"})
-    void what_makes_no_sense_or_cannot_be_done_is_rejected(String kind, String node, String peer) {
+    void an_invalid_or_impossible_fault_is_rejected(String kind, String node, String peer) {
         assertThatThrownBy(() -> faults.inject(request(kind, node, peer))).isInstanceOf(LabProblem.class);
         assertThat(faults.active()).isEmpty();
     }
@@ -170,7 +170,7 @@ final class FaultsTest {
     }
 
     @Test
-    void as_many_faults_as_may_are_active_and_one_more_is_rejected() throws Exception {
+    void a_fault_above_the_limit_of_active_faults_is_rejected() throws Exception {
         for (int i = 0; i < ActiveFaults.MAXIMUM_ACTIVE; i++) faults.inject(request("cut", "n0", "n1"));
         assertThatThrownBy(() -> faults.inject(request("cut", "n0", "n1")))
                 .isInstanceOf(LabProblem.class)
@@ -178,7 +178,7 @@ final class FaultsTest {
     }
 
     @Test
-    void without_relays_it_is_said_what_cannot_be_broken_and_why() {
+    void without_relays_link_faults_are_unavailable_and_the_reason_is_given() {
         var direct = faults(Optional.empty());
         assertThat(direct.choices())
                 .filteredOn(ActiveFaults.Choice::available)
@@ -188,7 +188,7 @@ final class FaultsTest {
     }
 
     @Test
-    void what_the_machine_lacks_for_a_fault_is_said() {
+    void a_fault_whose_tool_is_missing_is_unavailable_and_the_reason_is_given() {
         assertThat(faults.choices()).allMatch(ActiveFaults.Choice::available);
         whyNotSlow = Optional.of("needs strace");
         assertThat(faults.choices())
@@ -219,7 +219,7 @@ final class FaultsTest {
     }
 
     @Test
-    void a_full_disk_is_not_filled_again_nor_taken_away() throws Exception {
+    void a_node_with_a_full_disk_rejects_another_fill_and_a_wipe() throws Exception {
         faults.inject(request("full-disk", "n0", ""));
         for (var kind : List.of("full-disk", "wipe"))
             assertThatThrownBy(() -> faults.inject(request(kind, "n0", ""))).hasMessageContaining("n0 has a full disk");
@@ -229,7 +229,7 @@ final class FaultsTest {
     }
 
     @Test
-    void who_does_not_run_is_started_before_disks_are_healed() throws Exception {
+    void healing_all_faults_starts_killed_nodes_before_it_heals_disks() throws Exception {
         faults.inject(request("full-disk", "n0", ""));
         faults.inject(request("kill", "n0", ""));
         assertThat(faults.healAll()).isEqualTo(2);
@@ -242,7 +242,7 @@ final class FaultsTest {
     }
 
     @Test
-    void what_could_not_be_healed_stays_a_fault() throws Exception {
+    void a_fault_stays_active_if_healing_it_fails() throws Exception {
         var fault = faults.inject(request("full-disk", "n0", ""));
         running.remove("n0");
         assertThatThrownBy(() -> faults.heal(fault.id())).hasMessageContaining("n0 does not run");

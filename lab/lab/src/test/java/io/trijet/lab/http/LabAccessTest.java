@@ -81,7 +81,7 @@ final class LabAccessTest {
     /// along.
     @ParameterizedTest
     @CsvSource({"true, true, 403", "true, false, 0", "false, true, 0"})
-    void a_link_that_changes_something_is_obeyed_only_if_its_page_is_known(
+    void a_state_changing_link_is_rejected_if_its_source_page_is_unknown(
             boolean isChange, boolean isPageUnknown, int status) {
         var gate = new ListenAddress("10.0.0.5", Optional.of(TOKEN));
         var source = new RequestSource("10.0.0.5:8070", "", "", false, isPageUnknown, false);
@@ -108,7 +108,7 @@ final class LabAccessTest {
         "127.0.0.1, localhost:8070, '', cross-site, 403",
         "127.0.0.1, localhost:8070, '', same-site, 403",
     })
-    void without_a_token_only_this_machines_programs_and_pages_are_obeyed(
+    void without_a_token_only_local_programs_and_pages_are_allowed(
             String address, String host, String origin, String site, int status) throws Exception {
         var source = new RequestSource(host, origin, site, false);
         assertThat(status(ListenAddress.LOCAL, address, "/v1/state", source, ""))
@@ -127,7 +127,7 @@ final class LabAccessTest {
         "false, false, nobody, 401",
         "false, true, nobody, 403",
     })
-    void from_another_machine_users_look_and_change_what_they_may(
+    void remote_users_are_authorized_separately_for_reads_and_changes(
             boolean isLocal, boolean isChange, String user, int status) {
         LabAccess.Users users = (given, action) -> {
             boolean isAllowed =
@@ -165,7 +165,7 @@ final class LabAccessTest {
         "127.0.0.2, http://127.0.0.2:8070",
         "10.1.2.3, http://10.1.2.3:8070",
     })
-    void the_address_that_is_reported_is_one_that_answers(String listen, String url) throws Exception {
+    void the_advertised_url_passes_the_host_check(String listen, String url) throws Exception {
         var entrance = new ListenAddress(listen, Optional.empty());
         assertThat(entrance.url(8070)).isEqualTo(url);
         var source = new RequestSource(url.substring("http://".length()), "", "", false);

@@ -24,7 +24,7 @@ final class ParametersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"[1,2]", "\"x\"", "5", "null", "{\"count\":5", "{} x"})
-    void what_is_no_object_is_rejected(String text) {
+    void a_body_that_is_not_a_json_object_is_rejected(String text) {
         assertThatThrownBy(() -> Parameters.parse(text))
                 .asInstanceOf(type(LabProblem.class))
                 .satisfies(problem -> assertThat(problem.status()).isEqualTo(400));
@@ -32,13 +32,13 @@ final class ParametersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", " \n", "{}"})
-    void nothing_means_what_is_usual(String text) {
+    void an_empty_body_gives_the_defaults(String text) {
         assertThat(Parameters.parse(text).requireOnly(KNOWN).number("count", 7, 1, 9))
                 .isEqualTo(7);
     }
 
     @Test
-    void a_flag_is_true_or_false_and_nothing_like_it() {
+    void a_flag_must_be_a_json_boolean() {
         assertThat(Parameters.parse("{\"crash\":false}").flag("crash", true)).isFalse();
         assertThatThrownBy(() -> Parameters.parse("{\"crash\":\"no\"}").flag("crash", true))
                 .isInstanceOf(LabProblem.class)

@@ -16,7 +16,7 @@ final class WaitingTest {
     }
 
     @Test
-    void a_caller_waits_to_the_end_unless_it_says_otherwise() {
+    void a_caller_waits_for_completion_unless_the_wait_parameter_says_otherwise() {
         assertThat(Waiting.parse(Optional.empty())).isEqualTo(Waiting.TO_THE_END);
         assertThat(parse("true")).isEqualTo(Waiting.TO_THE_END);
         assertThat(parse("false")).isZero();
@@ -26,7 +26,7 @@ final class WaitingTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"3601", "-1", "soon", ""})
-    void nonsense_is_rejected_with_what_would_be_right(String word) {
+    void an_invalid_wait_value_is_rejected_with_the_allowed_range(String word) {
         assertThatThrownBy(() -> parse(word))
                 .isInstanceOfSatisfying(
                         LabProblem.class, problem -> assertThat(problem.hint()).contains("from 0 to 3600"));

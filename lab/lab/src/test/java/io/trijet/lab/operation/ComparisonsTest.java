@@ -20,7 +20,7 @@ final class ComparisonsTest {
     }
 
     @Test
-    void whoever_comes_later_finds_the_last_one() throws IOException {
+    void the_last_comparison_is_read_back_from_disk() throws IOException {
         new Comparisons(directory).keep(ended(1_000, "async"));
         new Comparisons(directory).keep(ended(2_000, "raft"));
         assertThat(new Comparisons(directory).last()).contains(ended(2_000, "raft"));
@@ -28,7 +28,7 @@ final class ComparisonsTest {
     }
 
     @Test
-    void before_the_first_there_is_none() throws IOException {
+    void there_is_no_last_comparison_before_the_first_run() throws IOException {
         var none = new Comparisons(directory);
         assertThat(none.last()).isEmpty();
         assertThatThrownBy(none::lastReport)

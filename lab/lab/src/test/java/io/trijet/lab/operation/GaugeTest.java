@@ -13,7 +13,7 @@ final class GaugeTest {
     }
 
     @Test
-    void each_mode_has_its_part_and_each_pass_its_part_of_that() {
+    void progress_is_divided_among_the_modes_and_their_passes() {
         var gauge = new Gauge(new ComparisonOptions(List.of("async", "raft"), 100, 1_024, true));
         assertThat(gauge.percent()).isZero();
         gauge.line("{\"type\":\"step\",\"step\":\"speed\"}");
@@ -30,7 +30,7 @@ final class GaugeTest {
     }
 
     @Test
-    void without_a_crash_the_speed_pass_is_all() {
+    void without_a_crash_pass_the_speed_pass_is_the_whole_progress() {
         var gauge = new Gauge(new ComparisonOptions(List.of("raft"), 100, 1_024, false));
         gauge.line(progress("measure", 50));
         assertThat(gauge.percent()).isEqualTo(50);

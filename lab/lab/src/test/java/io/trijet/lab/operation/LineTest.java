@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 final class LineTest {
     @Test
-    void a_step_says_on_which_side_or_in_which_mode_it_is() {
+    void a_step_line_is_prefixed_with_its_side_or_mode() {
         assertThat(Line.step("{\"type\":\"step\",\"step\":\"naive\",\"text\":\"one node\"}"))
                 .contains("naive: one node");
         assertThat(Line.step("{\"type\":\"step\",\"mode\":\"raft\",\"step\":\"disk\",\"text\":\"it dies\"}"))
@@ -18,14 +18,14 @@ final class LineTest {
     }
 
     @Test
-    void other_lines_say_nothing_of_it() {
+    void progress_and_result_lines_are_not_steps() {
         assertThat(Line.step("{\"type\":\"progress\",\"step\":\"measure\",\"done\":1,\"total\":2}"))
                 .isEmpty();
         assertThat(Line.step("{\"bug\":1,\"title\":\"one copy\"}")).isEmpty();
     }
 
     @Test
-    void the_result_is_of_no_type() {
+    void a_line_without_a_type_is_the_result() {
         assertThat(Line.isResult("{\"bug\":1,\"title\":\"one copy\"}")).isTrue();
         assertThat(Line.isResult("{\"type\":\"done\",\"result\":{\"mode\":\"raft\"}}"))
                 .isFalse();

@@ -24,7 +24,7 @@ final class OperationsTest {
     }
 
     @Test
-    void whoever_waits_gets_what_it_came_to_and_whoever_does_not_how_it_stands() throws Exception {
+    void an_operation_reports_its_state_while_it_runs_and_its_result_when_it_ends() throws Exception {
         var gate = new CountDownLatch(1);
         var begun = operations.start("verify", "reading", _ -> {
             gate.await();
@@ -38,7 +38,7 @@ final class OperationsTest {
     }
 
     @Test
-    void a_failure_is_the_waiting_callers_problem_and_stays_readable() throws Exception {
+    void a_failure_is_thrown_to_the_waiting_caller_and_stays_readable() throws Exception {
         var begun = operations.start("verify", "reading", _ -> {
             throw new LabProblem(503, "no node is responding", "try again");
         });
@@ -48,7 +48,7 @@ final class OperationsTest {
     }
 
     @Test
-    void work_that_says_how_is_cancelled_that_way_and_keeps_what_it_came_to() throws Exception {
+    void an_operation_with_a_cancel_handler_is_cancelled_through_it_and_keeps_its_result() throws Exception {
         var ready = new CountDownLatch(1);
         var stopped = new CountDownLatch(1);
         var begun = operations.start("messages", "sending", progress -> {
@@ -64,7 +64,7 @@ final class OperationsTest {
     }
 
     @Test
-    void other_work_is_interrupted() throws Exception {
+    void an_operation_without_a_cancel_handler_is_interrupted() throws Exception {
         var begun = operations.start("verify", "reading", _ -> {
             new CountDownLatch(1).await();
             return "never";
@@ -97,7 +97,7 @@ final class OperationsTest {
     }
 
     @Test
-    void what_is_done_now_is_reported_and_seen_by_who_looks_at_all() throws Exception {
+    void the_current_step_of_an_operation_is_reported_and_listed() throws Exception {
         var first = operations.start("verify", "reading", _ -> "x");
         end(first.id());
         var gate = new CountDownLatch(1);
@@ -116,7 +116,7 @@ final class OperationsTest {
     }
 
     @Test
-    void as_many_run_as_may_and_one_more_is_rejected() throws Exception {
+    void an_operation_above_the_limit_of_running_ones_is_rejected() throws Exception {
         var gate = new CountDownLatch(1);
         var running = new ArrayList<String>();
         for (int i = 0; i < Operations.MAXIMUM_RUNNING; i++)
@@ -136,7 +136,7 @@ final class OperationsTest {
     }
 
     @Test
-    void of_those_that_ended_the_last_are_remembered() throws Exception {
+    void only_the_most_recent_finished_operations_are_kept() throws Exception {
         var first = operations.start("verify", "reading", _ -> "x").id();
         end(first);
         for (int i = 1; i < Operations.KEPT; i++)

@@ -68,7 +68,7 @@ final class StreamedOperationTest {
     }
 
     @Test
-    void whoever_leaves_cancels_what_runs_for_them() throws Exception {
+    void a_streamed_operation_is_cancelled_when_its_client_disconnects() throws Exception {
         try (var answer = begin()) {
             assertThat(readTo(answer, '\n')).isEqualTo("{\"line\":1}\n");
             assertThat(operation().kind()).isEqualTo("bench");
@@ -80,7 +80,7 @@ final class StreamedOperationTest {
     }
 
     @Test
-    void what_is_sent_meanwhile_disturbs_nobody_who_reads_lines_of_json() throws Exception {
+    void keepalive_spaces_do_not_break_the_json_lines() throws Exception {
         try (var answer = begin()) {
             assertThat(readTo(answer, '\n')).isEqualTo("{\"line\":1}\n");
             assertThat(readTo(answer, ' ')).isEqualTo(" ");
@@ -94,7 +94,7 @@ final class StreamedOperationTest {
     }
 
     @Test
-    void whoever_reads_learns_that_it_was_cancelled() throws Exception {
+    void a_cancellation_is_reported_as_the_last_line_of_the_stream() throws Exception {
         try (var answer = begin()) {
             readTo(answer, '\n');
             operations.cancel(operation().id());
@@ -105,7 +105,7 @@ final class StreamedOperationTest {
     }
 
     @Test
-    void what_fails_before_its_first_line_is_a_problem_like_any_other() throws Exception {
+    void a_failure_before_the_first_line_is_returned_as_an_http_error() throws Exception {
         int port = TestServer.freePort();
         var rejected = new StreamedOperation(operations, "bench", "measuring", (_, _) -> {
             throw LabProblem.conflict("one runs", "wait for it");

@@ -43,7 +43,7 @@ final class ToolRunnerTest {
     }
 
     @Test
-    void what_a_tool_says_of_its_failure_is_read_while_all_shared_threads_are_busy() throws Exception {
+    void a_failed_tools_stderr_is_read_although_the_common_pool_is_busy() throws Exception {
         var release = new CountDownLatch(1);
         for (int i = 0; i < ForkJoinPool.getCommonPoolParallelism(); i++)
             ForkJoinPool.commonPool().execute(() -> awaitQuietly(release));

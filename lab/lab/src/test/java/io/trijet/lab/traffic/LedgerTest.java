@@ -39,7 +39,7 @@ final class LedgerTest {
     }
 
     @Test
-    void what_was_appended_is_there_after_reopening() throws IOException {
+    void appended_entries_are_read_back_after_reopening() throws IOException {
         try (var ledger = Ledger.open(file())) {
             assertThat(ledger.count()).isZero();
             ledger.append(entries(0, 10));

@@ -12,7 +12,7 @@ final class MeasuresTest {
     private final SendMeter meter = new SendMeter();
 
     @Test
-    void a_look_reports_what_came_of_the_sends_and_begins_anew() {
+    void a_sample_reports_the_send_outcomes_and_resets_them() {
         meter.acknowledged("broker-a", TimeUnit.MILLISECONDS.toNanos(2), 1_000);
         meter.notAcknowledged(AckStatus.FAILED);
         meter.notAcknowledged(AckStatus.UNKNOWN);
@@ -37,7 +37,7 @@ final class MeasuresTest {
     }
 
     @Test
-    void nobody_waits_for_an_acknowledgement_while_nobody_sends() {
+    void idle_time_does_not_count_as_waiting_for_an_acknowledgement() {
         meter.begun(Duration.ZERO, 1_000);
         meter.acknowledged("broker-a", 1, 1_010);
         meter.ended();
@@ -69,7 +69,7 @@ final class MeasuresTest {
     }
 
     @Test
-    void a_pace_gives_each_message_its_moment_and_makes_up_for_none() {
+    void paced_sends_keep_their_interval_and_do_not_catch_up_on_missed_slots() {
         var steady = new Sender.Order(1, 100, 100, Duration.ZERO);
         long step = TimeUnit.MILLISECONDS.toNanos(10);
         assertThat(steady.nextNanos(0, 5)).isEqualTo(step);

@@ -14,7 +14,7 @@ final class TrafficTest {
     private final Semaphore mayEnd = new Semaphore(0);
 
     @Test
-    void a_pause_reports_a_run_that_is_still_ending_whoever_ended_it() throws Exception {
+    void a_pause_reports_a_run_that_is_still_shutting_down() throws Exception {
         try (var traffic = Traffic.start(this::sendUntilAllowedToEnd, trouble -> {})) {
             assertThat(traffic.pause()).isFalse();
             traffic.resume();

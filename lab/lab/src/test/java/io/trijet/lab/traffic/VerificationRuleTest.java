@@ -44,7 +44,7 @@ final class VerificationRuleTest {
     }
 
     @Test
-    void messages_that_nobody_owes_are_read_and_not_judged() {
+    void messages_that_are_not_in_the_ledger_are_read_but_not_judged() {
         var result = tally(0, 1, 2, 77).result();
         assertThat(result.read()).isEqualTo(4);
         assertThat(result.isClean()).isTrue();
@@ -66,7 +66,7 @@ final class VerificationRuleTest {
     }
 
     @Test
-    void a_copy_that_a_retry_explains_is_counted_and_forgiven() {
+    void a_duplicate_that_a_retry_explains_is_counted_and_allowed() {
         var tally = tally(0, 1, 2);
         tally.message(OTHER_QUEUE, 0, Optional.of(id(2)));
         assertThat(tally.result().duplicated()).isEqualTo(1);
@@ -74,7 +74,7 @@ final class VerificationRuleTest {
     }
 
     @Test
-    void a_copy_that_no_retry_explains_is_not_forgiven() {
+    void a_duplicate_that_no_retry_explains_is_a_violation() {
         var tally = tally(0, 1, 2);
         tally.message(OTHER_QUEUE, 0, Optional.of(id(1)));
         assertThat(tally.result().unexplainedDuplicates()).isEqualTo(1);
@@ -91,7 +91,7 @@ final class VerificationRuleTest {
     }
 
     @Test
-    void an_answer_that_came_before_the_next_send_must_stand_before_it() {
+    void sequential_sends_that_are_stored_in_reverse_are_out_of_order() {
         var swapped = new Expectation(List.of(owed(1, 0, 1), owed(0, 1, 1)));
         var tally = new ReplicaTally("n0", swapped);
         tally.message(QUEUE, 0, Optional.of(id(1)));
@@ -108,7 +108,7 @@ final class VerificationRuleTest {
     }
 
     @Test
-    void the_leader_speaks_for_the_cluster_but_every_replica_must_be_clean() {
+    void counts_come_from_the_leader_but_every_replica_must_be_clean() {
         var whole = tally(0, 1, 2).result();
         var behind = new ReplicaTally("n1", expectation).result();
         var verdict = VerificationRule.evaluate(3, List.of(behind, whole), Optional.of("n0"), true);
@@ -118,7 +118,7 @@ final class VerificationRuleTest {
     }
 
     @Test
-    void while_nobody_leads_the_replica_that_holds_most_speaks() {
+    void without_a_leader_counts_come_from_the_replica_with_the_most_messages() {
         var whole = tally(0, 1, 2).result();
         var behind = new ReplicaTally("n1", expectation).result();
         assertThat(VerificationRule.evaluate(3, List.of(behind, whole), Optional.empty(), true)
@@ -127,7 +127,7 @@ final class VerificationRuleTest {
     }
 
     @Test
-    void what_a_leaderless_replica_has_and_cannot_serve_is_neither_lost_nor_ok() {
+    void a_message_that_a_leaderless_replica_cannot_serve_yet_is_neither_lost_nor_ok() {
         var tally = tally(0, 1);
         tally.unserved(QUEUE, 2, Optional.of(id(2)));
         var verdict = VerificationRule.evaluate(3, List.of(tally.result()), Optional.empty(), true);
@@ -139,7 +139,7 @@ final class VerificationRuleTest {
     }
 
     @Test
-    void an_unserved_message_stands_only_for_itself_at_its_place() {
+    void an_unserved_message_counts_only_with_the_right_id_at_the_right_offset() {
         var tally = tally(0, 1);
         tally.unserved(QUEUE, 2, Optional.empty());
         tally.unserved(QUEUE, 2, Optional.of(id(77)));
@@ -149,7 +149,7 @@ final class VerificationRuleTest {
     }
 
     @Test
-    void the_replica_whose_log_holds_most_speaks_also_for_what_it_cannot_serve_yet() {
+    void the_replica_with_the_longest_log_is_judged_including_its_unserved_messages() {
         var served = tally(0, 1).result();
         var longer = new ReplicaTally("n1", expectation);
         longer.message(QUEUE, 0, Optional.of(id(0)));

@@ -51,7 +51,7 @@ final class ClusterViewTest {
     }
 
     @Test
-    void nodes_that_elect_start_until_a_leader_has_opened_its_term() {
+    void a_raft_cluster_is_starting_until_a_leader_has_opened_its_term() {
         assertThat(isStarting(ClusterMode.RAFT, SILENT, SILENT, SILENT)).isTrue();
         assertThat(isStarting(ClusterMode.RAFT, FOLLOWS, FOLLOWS, SILENT)).isTrue();
         assertThat(isStarting(ClusterMode.RAFT, FOLLOWS, BEGINS, FOLLOWS)).isTrue();
@@ -62,7 +62,7 @@ final class ClusterViewTest {
     }
 
     @Test
-    void where_an_operator_promotes_only_a_master_that_runs_is_waited_for() {
+    void a_cluster_without_elections_is_starting_only_while_its_master_is_running_but_silent() {
         assertThat(isStarting(ClusterMode.ASYNC, SILENT, FOLLOWS, FOLLOWS)).isTrue();
         assertThat(isStarting(ClusterMode.ASYNC, LEADS, FOLLOWS, SILENT)).isFalse();
         assertThat(isStarting(ClusterMode.ASYNC, STOPPED, FOLLOWS, FOLLOWS)).isFalse();

@@ -25,7 +25,7 @@ final class EventRuleTest {
     }
 
     @Test
-    void nothing_happens_between_two_looks_that_saw_the_same() {
+    void two_identical_snapshots_produce_no_event() {
         happened(Looks.healthy(), 1_000);
         assertThat(happened(Looks.healthy(), 1_500)).isEmpty();
     }
@@ -60,7 +60,7 @@ final class EventRuleTest {
     }
 
     @Test
-    void a_leader_that_gives_up_steps_down() {
+    void a_leader_that_becomes_a_follower_produces_a_step_down_event() {
         happened(Looks.healthy().says("n0", leader(1, "900 leads 1", "910 safe 1")), 1_000);
         var after = new Account("follower", 2, 100, List.of(), List.of("900 leads 1", "910 safe 1", "1200 follows 2"));
         assertThat(happened(Looks.healthy().says("n0", after), 1_500))
@@ -85,7 +85,7 @@ final class EventRuleTest {
     }
 
     @Test
-    void a_leader_that_hands_over_says_to_whom_and_why() {
+    void a_transfer_event_names_the_target_and_the_reason() {
         happened(Looks.healthy().says("n1", leader(1, "900 leads 1", "910 safe 1")), 1_000);
         var after = new Account(
                 "follower",
@@ -113,7 +113,7 @@ final class EventRuleTest {
     }
 
     @Test
-    void what_a_node_reports_after_its_restart_is_new() {
+    void changes_reported_by_a_restarted_process_are_treated_as_new() {
         happened(Looks.healthy().says("n0", leader(1, "900 leads 1")), 1_000);
         var again = Looks.healthy().process("n0", "running", 2).says("n0", leader(3, "5000 leads 3"));
         assertThat(happened(again, 5_500))
@@ -123,7 +123,7 @@ final class EventRuleTest {
     }
 
     @Test
-    void a_node_falls_silent_and_has_its_voice_again() {
+    void events_report_when_a_node_stops_responding_and_when_it_responds_again() {
         var looks = Looks.healthy();
         happened(looks, 1_000);
         looks.silent("n2");
@@ -147,7 +147,7 @@ final class EventRuleTest {
     }
 
     @Test
-    void who_leaves_the_replicas_in_sync_and_comes_back_is_reported() {
+    void leaving_and_rejoining_the_in_sync_replicas_produce_events() {
         happened(Looks.healthy(), 1_000);
         assertThat(happened(Looks.healthy().leads("n0", 1, "n0", "n1"), 1_500))
                 .singleElement()

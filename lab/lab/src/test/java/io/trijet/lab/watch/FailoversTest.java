@@ -57,7 +57,7 @@ final class FailoversTest {
     }
 
     @Test
-    void each_phase_is_what_the_nodes_reported_after_the_fault() {
+    void failover_phases_are_computed_from_the_changes_that_the_nodes_report() {
         ledByN0();
         assertThat(history()).isEmpty();
         failovers.fault("n0", "stopped by the lab: KILL", 1_000);
@@ -89,7 +89,7 @@ final class FailoversTest {
     }
 
     @Test
-    void what_was_not_seen_is_left_out_and_filled_in_when_it_is() {
+    void phases_that_were_not_observed_are_omitted_until_they_are() {
         ledByN0();
         failovers.fault("n0", "died", 1_000);
         failovers.observe("broker-a", List.of(account("n1", "leader", 2, "1090 leads 2")));
@@ -131,7 +131,7 @@ final class FailoversTest {
     }
 
     @Test
-    void a_change_without_a_fault_has_no_outage() {
+    void a_leader_change_without_a_fault_has_no_outage() {
         ledByN0();
         failovers.fault("n2", "died", 1_000);
         failovers.observe("broker-a", List.of(account("n1", "leader", 2, "1090 leads 2", "1095 safe 2")));
@@ -141,7 +141,7 @@ final class FailoversTest {
     }
 
     @Test
-    void nodes_that_stand_still_for_somebody_else_make_no_switch() {
+    void leader_changes_while_the_lab_is_paused_are_not_recorded() {
         ledByN0();
         failovers.standStill(true);
         failovers.fault("n0", "stopped by the lab: GRACEFUL", 1_000);
@@ -155,7 +155,7 @@ final class FailoversTest {
     }
 
     @Test
-    void a_leader_that_gave_its_lead_away_says_why() {
+    void a_leadership_transfer_is_recorded_with_its_reason() {
         ledByN0();
         failovers.handedOver("broker-a", 2);
         failovers.observe("broker-a", List.of(account("n1", "leader", 2, "1090 leads 2")));
@@ -176,7 +176,7 @@ final class FailoversTest {
     }
 
     @Test
-    void a_fault_from_before_a_node_led_is_not_why_it_stopped_leading() {
+    void a_fault_from_before_a_node_led_is_not_the_cause_of_its_failover() {
         failovers.fault("n0", "died", 50);
         ledByN0();
         failovers.observe("broker-a", List.of(account("n1", "leader", 2, "1090 leads 2")));
@@ -184,7 +184,7 @@ final class FailoversTest {
     }
 
     @Test
-    void an_old_leader_that_still_believes_changes_nothing_and_only_the_last_changes_are_kept() {
+    void a_stale_leader_claim_is_ignored_and_only_the_latest_failovers_are_kept() {
         ledByN0();
         for (int i = 0; i <= Failovers.KEPT; i++) {
             failovers.observe(
@@ -196,7 +196,7 @@ final class FailoversTest {
     }
 
     @Test
-    void when_a_node_gets_its_shard_back_the_switch_before_it_stays_the_last_one_reported() {
+    void a_return_to_the_preferred_leader_does_not_replace_the_latest_failover() {
         ledByN0();
         failovers.fault("n0", "died", 1_000);
         failovers.observe("broker-a", List.of(account("n1", "leader", 2, "1090 leads 2", "1095 safe 2")));
@@ -209,7 +209,7 @@ final class FailoversTest {
     }
 
     @Test
-    void who_led_while_the_nodes_came_together_is_no_switch() {
+    void leader_changes_during_startup_are_not_reported_as_failovers() {
         ledByN0();
         failovers.observe("broker-a", List.of(account("n0", "leader", 2, "300 leads 2")));
         assertThat(history()).as("the same leader in a new term").isEmpty();

@@ -17,7 +17,7 @@ final class LabHistoryTest {
     }
 
     @Test
-    void of_two_faults_of_a_node_the_healed_one_is_reported() {
+    void healing_one_of_two_faults_reports_only_that_fault() {
         var slow = fault("1", "n0 is heard late");
         history.injected(slow);
         history.injected(fault("2", "n0 has a slow disk"));

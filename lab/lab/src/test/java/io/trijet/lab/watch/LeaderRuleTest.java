@@ -15,12 +15,12 @@ final class LeaderRuleTest {
     }
 
     @Test
-    void who_answers_and_leads_in_the_highest_term_wears_the_crown() {
+    void the_responding_node_that_leads_in_the_highest_term_is_shown_as_leader() {
         assertThat(leader(Looks.healthy(), 1_000)).contains("n0");
     }
 
     @Test
-    void a_leader_that_falls_silent_keeps_its_crown_for_a_second_and_no_longer() {
+    void a_silent_leader_is_shown_as_leader_for_one_more_second() {
         var looks = Looks.healthy();
         leader(looks, 1_000);
         looks.silent("n0");
@@ -29,14 +29,14 @@ final class LeaderRuleTest {
     }
 
     @Test
-    void a_killed_leader_loses_its_crown_at_once() {
+    void a_killed_leader_is_no_longer_shown_as_leader() {
         var looks = Looks.healthy();
         leader(looks, 1_000);
         assertThat(leader(looks.process("n0", "stopped", 1), 1_001)).isEmpty();
     }
 
     @Test
-    void what_a_former_process_said_does_not_crown_the_new_one() {
+    void a_restarted_process_does_not_inherit_the_leadership_of_its_predecessor() {
         var looks = Looks.healthy();
         leader(looks, 1_000);
         looks.silent("n0");
@@ -44,13 +44,13 @@ final class LeaderRuleTest {
     }
 
     @Test
-    void a_deposed_leader_that_has_not_learned_of_it_is_not_notified() {
+    void a_leader_in_a_higher_term_replaces_one_that_still_claims_to_lead() {
         var looks = Looks.healthy().leads("n1", 2, "n1", "n2");
         assertThat(leader(looks, 1_000)).contains("n1");
     }
 
     @Test
-    void a_deposed_leader_stays_deposed_when_its_successor_falls_silent() {
+    void a_deposed_leader_is_not_shown_again_when_its_successor_stops() {
         var looks = Looks.healthy().leads("n1", 2, "n1", "n2");
         leader(looks, 1_000);
         looks.process("n1", "stopped", 1);
@@ -58,7 +58,7 @@ final class LeaderRuleTest {
     }
 
     @Test
-    void two_that_claim_the_same_term_are_none() {
+    void no_leader_is_shown_if_two_nodes_claim_the_same_term() {
         assertThat(leader(Looks.healthy().leads("n1", 1, "n1"), 1_000)).isEmpty();
     }
 
@@ -74,7 +74,7 @@ final class LeaderRuleTest {
     }
 
     @Test
-    void the_row_of_a_silent_node_shows_its_age_and_no_part() {
+    void the_row_of_a_silent_node_shows_its_age_and_no_role() {
         var looks = Looks.healthy();
         leader(looks, 1_000);
         leader(looks.silent("n2"), 4_000);
@@ -87,7 +87,7 @@ final class LeaderRuleTest {
     }
 
     @Test
-    void a_dead_leaders_log_is_as_long_as_it_said_last_not_as_its_successor_received_before() {
+    void a_dead_leaders_row_shows_the_log_end_that_it_last_reported() {
         var looks = Looks.healthy();
         leader(looks, 1_000);
         looks.process("n0", "stopped", 1).leadsAt(100, "n1", 2, "n1", "n2");

@@ -20,7 +20,7 @@ final class MemoryTest {
     }
 
     @Test
-    void numbers_rise_from_the_start_and_whoever_asks_gets_what_came_after() {
+    void event_ids_increase_and_a_query_returns_the_events_after_an_id() {
         happen(3);
         assertThat(heard).extracting(ClusterEvent::id).containsExactly(5_001L, 5_002L, 5_003L);
         var after = eventLog.after(5_001);
@@ -31,7 +31,7 @@ final class MemoryTest {
     }
 
     @Test
-    void as_many_as_may_are_kept_and_whoever_missed_one_more_is_notified() {
+    void a_query_for_evicted_events_is_marked_as_incomplete() {
         happen(EventLog.KEPT);
         assertThat(eventLog.after(5_000).isWhole()).isTrue();
         happen(1);
@@ -42,14 +42,14 @@ final class MemoryTest {
     }
 
     @Test
-    void a_number_of_an_earlier_lab_is_too_old() {
+    void a_query_with_an_id_from_an_earlier_lab_run_is_marked_as_incomplete() {
         happen(1);
         assertThat(eventLog.after(17).isWhole()).isFalse();
         assertThat(eventLog.after(17).happenings()).hasSize(1);
     }
 
     @Test
-    void ten_minutes_of_samples_are_kept_and_no_second_more() {
+    void only_the_last_ten_minutes_of_samples_are_kept() {
         var samples = new Samples();
         for (int i = 0; i <= Samples.KEPT; i++) samples.add(new Sample(i, 0, 0, null, null, Map.of()));
         assertThat(samples.all()).hasSize(Samples.KEPT);
@@ -58,7 +58,7 @@ final class MemoryTest {
     }
 
     @Test
-    void words_in_the_json_are_those_of_the_contract() {
+    void enum_values_are_written_as_the_api_contract_spells_them() {
         happen(1);
         assertThat(AnswerJson.text(heard.getFirst()))
                 .contains("\"kind\":\"stepped-down\"")

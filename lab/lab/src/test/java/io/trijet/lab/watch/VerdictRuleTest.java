@@ -34,7 +34,7 @@ final class VerdictRuleTest {
     }
 
     @Test
-    void nodes_that_are_stopped_on_purpose_need_nobody_to_start_them() {
+    void nodes_stopped_by_the_lab_give_an_idle_verdict_with_the_reason() {
         var looks = Looks.healthy();
         for (var node : List.of("n0", "n1", "n2")) looks.process(node, "stopped", 1);
         var besides = new LabFacts(List.of(), Optional.empty(), Optional.of("modes are compared"), Optional.empty());
@@ -60,7 +60,7 @@ final class VerdictRuleTest {
     }
 
     @Test
-    void a_sync_cluster_that_has_started_and_has_no_leader_needs_somebody() {
+    void a_sync_cluster_without_a_leader_advises_a_promotion() {
         var looks =
                 new Looks(ClusterMode.SYNC).follows("n0", 1).follows("n1", 1).follows("n2", 1);
         assertThat(verdict(ClusterSnapshot.nothing(0).next(looks.at(1_000)), Optional.empty())
@@ -69,7 +69,7 @@ final class VerdictRuleTest {
     }
 
     @Test
-    void sends_that_all_fail_are_no_health() {
+    void a_cluster_whose_sends_all_fail_is_degraded() {
         var snapshot = ClusterSnapshot.nothing(0).next(Looks.healthy().at(1_000));
         for (long acknowledged : new long[] {0, 1}) {
             var sample = new Sample(1_000, acknowledged, 398, null, null, Map.of());
@@ -106,7 +106,7 @@ final class VerdictRuleTest {
     }
 
     @Test
-    void without_a_cluster_or_with_all_nodes_stopped_it_is_idle() {
+    void the_verdict_is_idle_without_a_cluster_or_with_all_nodes_stopped() {
         assertThat(verdict(ClusterSnapshot.nothing(0), Optional.empty()).level())
                 .isEqualTo(Level.IDLE);
         var looks = Looks.healthy();
@@ -115,7 +115,7 @@ final class VerdictRuleTest {
     }
 
     @Test
-    void a_stopped_follower_degrades_it_and_is_named() {
+    void a_stopped_follower_degrades_the_cluster_and_is_named() {
         var verdict = verdict(Looks.healthy().leads("n0", 1, "n0", "n1").process("n2", "stopped", 1));
         assertThat(verdict.level()).isEqualTo(Level.DEGRADED);
         assertThat(verdict.text())
@@ -123,7 +123,7 @@ final class VerdictRuleTest {
     }
 
     @Test
-    void a_replica_that_catches_up_degrades_it() {
+    void a_replica_that_is_catching_up_is_named_in_the_verdict() {
         assertThat(verdict(Looks.healthy().leads("n0", 1, "n0", "n1")).text())
                 .contains("n2 is catching up on broker-a")
                 .contains("2 of 3 in sync");
@@ -147,7 +147,7 @@ final class VerdictRuleTest {
     }
 
     @Test
-    void a_fault_on_purpose_is_never_healthy() {
+    void an_injected_fault_degrades_the_cluster() {
         var snapshot = ClusterSnapshot.nothing(0).next(Looks.healthy().at(1_000));
         var fault = new State.Fault("1", "cut", "n0", "n1", Map.of(), 900, "n0 does not reach n1");
         var verdict = verdict(snapshot, withFault(fault));
@@ -156,13 +156,13 @@ final class VerdictRuleTest {
     }
 
     @Test
-    void a_broken_link_degrades_it_and_names_the_relay() {
+    void a_broken_link_degrades_the_cluster_and_the_relay_is_named() {
         var looks = Looks.healthy().reachesThrough("n1", "n2", "n0").follows("n1", 1);
         assertThat(verdict(looks).text()).startsWith("Degraded: n1 and n2 reach each other only through n0.");
     }
 
     @Test
-    void a_node_that_rejects_clients_degrades_it_and_says_why() {
+    void a_node_that_rejects_clients_degrades_the_cluster_and_its_reason_is_shown() {
         var looks = Looks.healthy().shuts("n2", "no majority").follows("n2", 1);
         assertThat(verdict(looks).text())
                 .isEqualTo(
@@ -170,7 +170,7 @@ final class VerdictRuleTest {
     }
 
     @Test
-    void without_a_leader_it_names_the_faults_that_are_there_on_purpose() {
+    void a_verdict_without_a_leader_names_the_injected_faults() {
         var looks =
                 new Looks(ClusterMode.RAFT).follows("n0", 2).follows("n1", 2).follows("n2", 2);
         var snapshot = ClusterSnapshot.nothing(0).next(looks.at(1_000));

@@ -110,7 +110,7 @@ final class HistoryCheckerTest {
     }
 
     @Test
-    void a_sound_history_shows_nothing() {
+    void a_correct_history_has_no_violations() {
         assertThat(judged().counts()).isEmpty();
     }
 
@@ -155,7 +155,7 @@ final class HistoryCheckerTest {
     }
 
     @Test
-    void a_message_that_all_replicas_lack_is_one_message() {
+    void a_message_that_all_replicas_lack_counts_as_one_loss() {
         first.removeLast();
         second.removeLast();
 
@@ -174,7 +174,7 @@ final class HistoryCheckerTest {
     }
 
     @Test
-    void a_second_copy_of_what_was_sent_once_is_unexplained() {
+    void a_duplicate_of_a_message_that_was_sent_once_is_a_violation() {
         store(4, 3);
         given.add(given(ALL, 4, 3));
 
@@ -182,7 +182,7 @@ final class HistoryCheckerTest {
     }
 
     @Test
-    void a_second_copy_of_what_was_sent_twice_is_explained() {
+    void a_duplicate_of_a_message_that_was_sent_twice_is_allowed() {
         sent.set(3, new SentMessage(id(3), AckStatus.ACKNOWLEDGED, Optional.of(place(3)), "", 2, 30, 35, ""));
         store(4, 3);
 
@@ -191,7 +191,7 @@ final class HistoryCheckerTest {
     }
 
     @Test
-    void what_was_never_sent_or_is_not_whole_is_a_phantom() {
+    void a_message_that_was_never_sent_or_is_corrupt_is_a_phantom() {
         store(4, 9);
         first.add(new Entry(5, Optional.empty()));
         second.add(new Entry(5, Optional.empty()));
@@ -219,7 +219,7 @@ final class HistoryCheckerTest {
     }
 
     @Test
-    void a_message_sent_after_another_was_acknowledged_may_not_stand_before_it() {
+    void a_message_stored_before_one_that_was_acknowledged_before_its_send_is_reordered() {
         sent.clear();
         sent.add(at(0, 0, 100));
         sent.add(at(1, 1, 50));
@@ -236,7 +236,7 @@ final class HistoryCheckerTest {
     }
 
     @Test
-    void sends_that_overlap_may_stand_in_any_order() {
+    void concurrent_sends_may_be_stored_in_any_order() {
         sent.clear();
         for (int i = 0; i < 4; i++)
             sent.add(new SentMessage(
@@ -246,7 +246,7 @@ final class HistoryCheckerTest {
     }
 
     @Test
-    void a_senders_messages_stand_in_their_order() {
+    void messages_of_one_sender_out_of_order_are_a_violation() {
         sent.set(2, new SentMessage(id(2), AckStatus.ACKNOWLEDGED, Optional.of(place(3)), "", 1, 20, 99, ""));
         sent.set(3, new SentMessage(id(3), AckStatus.ACKNOWLEDGED, Optional.of(place(2)), "", 1, 30, 99, ""));
         for (var replica : List.of(first, second)) {
@@ -264,7 +264,7 @@ final class HistoryCheckerTest {
     }
 
     @Test
-    void what_a_consumer_was_given_does_not_change_later() {
+    void a_delivered_message_that_differs_from_the_stored_one_is_an_unstable_read() {
         given.add(given(ALL, 1, 2));
         given.add(given(ALL, 9, 1));
 
@@ -302,7 +302,7 @@ final class HistoryCheckerTest {
     }
 
     @Test
-    void what_was_founded_and_is_not_there_is_gone() {
+    void a_created_topic_that_is_missing_is_a_violation() {
         gone.add("topic chaos-new-1 on n1");
 
         assertThat(judged().counts()).containsOnlyKeys(ViolationKind.FOUNDED_AND_GONE);
@@ -316,7 +316,7 @@ final class HistoryCheckerTest {
     }
 
     @Test
-    void only_async_may_lose_and_only_what_a_replaced_master_had() {
+    void only_async_mode_with_a_replaced_master_may_lose_messages() {
         second.removeLast();
         first.removeLast();
         var findings = judged();
@@ -330,7 +330,7 @@ final class HistoryCheckerTest {
     }
 
     @Test
-    void in_sync_only_the_progress_that_a_lone_and_replaced_master_reported_may_go_back() {
+    void sync_mode_allows_an_offset_to_go_back_only_after_a_lone_master_was_replaced() {
         seen.add(seen(1, 4));
         var findings = judged();
 
@@ -342,7 +342,7 @@ final class HistoryCheckerTest {
     }
 
     @Test
-    void no_mode_may_reorder_or_hold_what_was_rejected() {
+    void a_stored_message_that_was_rejected_breaks_the_guarantee_even_in_async_mode() {
         sent.add(without(4, AckStatus.FAILED));
         store(4, 4);
 

@@ -83,7 +83,7 @@ final class OrderCheckerTest {
     }
 
     @Test
-    void what_ends_as_decided_shows_nothing() {
+    void transactions_that_end_as_decided_cause_no_violation() {
         bePunctual();
 
         assertThat(judged().counts()).isEmpty();
@@ -114,7 +114,7 @@ final class OrderCheckerTest {
     }
 
     @Test
-    void a_consumer_gets_what_its_expression_selects() {
+    void a_delivery_that_the_consumers_filter_excludes_is_a_violation() {
         bePunctual();
         give(1, OFFER, 10);
 
@@ -160,7 +160,7 @@ final class OrderCheckerTest {
     }
 
     @Test
-    void an_order_that_was_left_open_must_be_asked_about() {
+    void an_undecided_transaction_that_was_never_checked_is_a_violation() {
         bePunctual();
         unasked.add(COMMITTED);
 

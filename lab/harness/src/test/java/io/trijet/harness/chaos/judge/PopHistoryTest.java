@@ -36,13 +36,13 @@ final class PopHistoryTest {
     }
 
     @Test
-    void what_was_acknowledged_is_stored_and_consumed_and_what_was_not_may_be() {
+    void an_unacknowledged_message_may_be_stored_and_consumed_or_absent() {
         assertThat(judged(Set.of(ONE, TWO), ONE, TWO)).isEmpty();
         assertThat(judged(Set.of(ONE, TWO, UNKNOWN), ONE, TWO, UNKNOWN)).isEmpty();
     }
 
     @Test
-    void a_message_that_is_lost_or_never_consumed_or_was_never_sent_is_found() {
+    void a_lost_unconsumed_or_phantom_message_is_a_violation() {
         assertThat(judged(Set.of(ONE, TWO), ONE)).containsExactly(Map.entry(ViolationKind.LOST, 1L));
         assertThat(judged(Set.of(ONE), ONE, TWO)).containsExactly(Map.entry(ViolationKind.GAPS, 1L));
         var stranger = new SentMessageId("00112233aabb", 300, 9);

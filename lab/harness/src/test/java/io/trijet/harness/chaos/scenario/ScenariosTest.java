@@ -29,7 +29,7 @@ final class ScenariosTest {
     }
 
     @Test
-    void what_takes_away_a_copy_comes_alone_and_everyone_is_in_sync_before_and_after() {
+    void a_fault_that_destroys_a_replica_starts_in_a_settled_cluster_and_no_other_follows_it() {
         for (int seed = 0; seed < 500; seed++) {
             var steps = RandomScenario.draw("random", new Random(seed)).steps();
             var broken = new ArrayList<Step.Inject>();
@@ -59,7 +59,7 @@ final class ScenariosTest {
     }
 
     @Test
-    void of_two_at_a_time_one_is_of_the_links_and_one_of_a_node() {
+    void two_concurrent_faults_are_one_network_fault_and_one_node_fault() {
         int pairs = 0;
         for (int seed = 0; seed < 500; seed++) {
             var broken = new ArrayList<Step.Inject>();
@@ -95,7 +95,7 @@ final class ScenariosTest {
     }
 
     @Test
-    void what_is_broken_in_the_end_is_healed() {
+    void every_scenario_ends_with_a_heal_or_a_rolling_restart() {
         for (var scenario : Catalogue.all()) {
             var last = scenario.steps().getLast();
             assertThat(last instanceof Step.Heal || last instanceof Step.Roll)
