@@ -31,7 +31,7 @@ final class CorpusTest {
 
     @ParameterizedTest
     @EnumSource(Target.class)
-    void what_is_as_it_should_be_is_read_and_so_is_what_differs_a_little(Target target) throws Exception {
+    void seed_inputs_and_small_mutations_of_them_cause_no_finding(Target target) throws Exception {
         var attack = new Attack(target);
         var chance = new Random(target.cliName().hashCode());
         var seeds = target.create().seeds();

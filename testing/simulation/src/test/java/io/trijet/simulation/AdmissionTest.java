@@ -33,7 +33,7 @@ final class AdmissionTest {
     }
 
     @Test
-    void the_last_of_a_majority_lets_nobody_in() {
+    void a_node_refuses_clients_while_it_has_no_majority() {
         var scene = Scene.of(ReplicationMode.RAFT, 3);
         scene.sendAcknowledged(1);
         scene.kill(scene.member(0));

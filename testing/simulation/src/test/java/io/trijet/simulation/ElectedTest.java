@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ElectedTest {
     /// Its followers hear it, and it hears nobody: it steps down, and its clients are told in time.
     @Test
-    void a_leader_that_receives_from_nobody_is_replaced_and_its_clients_are_not_left_waiting() {
+    void a_leader_that_cannot_receive_is_replaced_and_its_clients_get_an_outcome_in_time() {
         var scene = Scene.of(ReplicationMode.RAFT, 3);
         scene.sendAcknowledged(5);
         var deaf = scene.leader();
@@ -96,7 +96,7 @@ final class ElectedTest {
 
     /// The other one that is there is to lead nothing either.
     @Test
-    void a_node_that_nobody_can_relieve_goes_on_and_leaves_if_it_must() {
+    void a_leader_without_a_successor_refuses_a_graceful_stop_but_obeys_a_forced_one() {
         var scene = Scene.of(ReplicationMode.RAFT, 3);
         scene.sendAcknowledged(5);
         var leader = scene.leader();
@@ -122,7 +122,7 @@ final class ElectedTest {
 
     /// SIGSTOP, then SIGTERM.
     @Test
-    void a_node_that_stands_still_leaves_once_it_goes_on() {
+    void a_paused_node_completes_its_shutdown_when_it_resumes() {
         var scene = Scene.of(ReplicationMode.RAFT, 3);
         scene.sendAcknowledged(5);
         var leader = scene.leader();

@@ -74,7 +74,7 @@ final class ForcedRecoveryTest {
     }
 
     @Test
-    void with_two_zones_the_smaller_one_goes_on_and_loses_nothing() {
+    void the_smaller_of_two_zones_recovers_without_loss() {
         var scene = Scene.inZones(3, new ZoneLayout(2, true, false));
         scene.sendAcknowledged(20);
         lose(scene, 0, 2);
@@ -93,7 +93,7 @@ final class ForcedRecoveryTest {
     }
 
     @Test
-    void it_is_rejected_while_a_majority_answers_and_where_a_loss_is_not_accepted() {
+    void a_recovery_is_not_performed_while_a_majority_responds_or_if_loss_is_not_accepted() {
         var scene = Scene.of(ReplicationMode.RAFT, 3);
         scene.sendAcknowledged(3);
         lose(scene, 0);
@@ -115,7 +115,7 @@ final class ForcedRecoveryTest {
     }
 
     @Test
-    void of_two_survivors_the_one_with_more_leads_and_the_other_votes_soon() {
+    void the_survivor_with_the_longer_log_becomes_the_founder_and_the_other_votes_soon() {
         var scene = Scene.of(ReplicationMode.RAFT, 5);
         scene.isolate(scene.member(3));
         scene.sendAcknowledged(5);
@@ -216,7 +216,7 @@ final class ForcedRecoveryTest {
 
     /// The power fails in each disk call of the founder, and then in the same one of a node that joins.
     @Test
-    void interrupted_anywhere_and_given_again_it_ends_in_the_same_state() {
+    void an_interrupted_recovery_can_be_repeated_with_the_same_result() {
         for (int call = 0; call < 40; call++) {
             var scene = Scene.of(ReplicationMode.RAFT, 3);
             scene.sendAcknowledged(3);
@@ -252,7 +252,7 @@ final class ForcedRecoveryTest {
     }
 
     @Test
-    void a_majority_that_ran_on_joins_and_keeps_what_it_acknowledged_meanwhile() {
+    void a_majority_that_kept_running_rejoins_and_saves_its_messages_as_diverged() {
         var scene = recoveredWrongly();
 
         restore(scene);
@@ -264,7 +264,7 @@ final class ForcedRecoveryTest {
     }
 
     @Test
-    void it_keeps_that_also_where_the_survivor_has_deleted_what_the_logs_had_in_common() {
+    void a_rejoining_majority_saves_its_diverged_messages_even_if_the_common_log_is_deleted() {
         var keep = Retention.Limits.DEFAULT.keep();
         var scene = Scene.of(ReplicationMode.RAFT, 3, 7, 8 * 1024, RetentionPlan.byLimits(keep, 32 * 1024, 0));
         scene.isolate(scene.member(1));
@@ -431,7 +431,7 @@ final class ForcedRecoveryTest {
     }
 
     @Test
-    void two_recoveries_that_meet_both_stop_until_an_operator_chooses_one() {
+    void two_rival_recoveries_both_stop_until_an_operator_chooses_one() {
         var scene = Scene.of(ReplicationMode.RAFT, 3);
         send(scene, 0, "a");
         scene.untilEqual();

@@ -74,7 +74,7 @@ final class GrownRecoveryTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    void the_broker_name_gets_a_leader_and_then_three_copies_on_the_other_nodes(int shard) {
+    void a_recovered_broker_name_gets_a_leader_and_then_three_replicas_on_other_nodes(int shard) {
         grow();
         scene.sendThrough(3);
         var lost = List.copyOf(list().votersOf(shard)).subList(0, 2);

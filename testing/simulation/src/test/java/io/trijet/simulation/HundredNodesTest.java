@@ -24,7 +24,7 @@ final class HundredNodesTest {
     private final SimulatedClient client = scene.caller("asking");
 
     @Test
-    void nobody_is_suspected_and_all_report_the_same_route_also_a_second_after_a_leader_died() {
+    void a_hundred_nodes_suspect_no_member_and_agree_on_the_route_a_second_after_a_leader_died() {
         scene.sendAcknowledged(3);
         var operator = new SimulatedVoterChanges(cluster, new RecoveryWatcher(cluster));
         operator.growToAllNodes();

@@ -50,7 +50,7 @@ final class LongRunTest {
     }
 
     @Test
-    void a_checksum_over_all_of_the_log_does_not_cost_the_leader_its_lead() {
+    void a_checksum_of_the_whole_log_does_not_cause_an_election() {
         var leader = scene.leader();
         long term = scene.replication(leader).leadership().term();
         long asked = scene.world().nanos();

@@ -21,7 +21,7 @@ final class NewGroupSeedsTest {
 
     @Test
     @Tag("long")
-    void nor_does_one_whose_leader_changes_as_it_starts() {
+    void a_new_group_skips_nothing_if_its_leader_changes_as_it_starts() {
         SeedSearch.assertPassUntilMet(OPTIONS, 30, Situation.LEADER_CHANGED_AT_GROUP_START);
     }
 

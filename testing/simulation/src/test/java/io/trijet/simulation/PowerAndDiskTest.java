@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class PowerAndDiskTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void what_was_acknowledged_survives_when_all_machines_lose_power_under_load(long seed) {
+    void acknowledged_messages_survive_a_power_cut_of_all_machines_under_load(long seed) {
         var scene = Scene.of(ReplicationMode.SYNC, 3, seed, 32 * 1024);
         beginMany(scene, 40);
         scene.pass(2);
@@ -31,7 +31,7 @@ final class PowerAndDiskTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void what_was_acknowledged_survives_when_the_leader_loses_power_while_a_slave_is_paused(long seed) {
+    void acknowledged_messages_survive_a_power_cut_of_the_leader_while_a_slave_is_paused(long seed) {
         var scene = Scene.of(ReplicationMode.SYNC, 3, seed, 32 * 1024);
         scene.member(2).machine().pause();
         scene.pass(1_500);
@@ -48,7 +48,7 @@ final class PowerAndDiskTest {
     }
 
     @Test
-    void a_slave_that_was_away_never_takes_over_without_what_only_the_leader_has_and_says_why() {
+    void nothing_acknowledged_is_lost_if_a_lagging_slave_and_its_master_restart_together() {
         var scene = Scene.of(ReplicationMode.SYNC, 2);
         scene.sendAcknowledged(3);
         scene.kill(scene.member(1));
@@ -91,7 +91,7 @@ final class PowerAndDiskTest {
     }
 
     @Test
-    void a_single_node_whose_fsync_fails_acknowledges_nothing_of_it_and_goes_on_after_its_restart() {
+    void a_single_node_does_not_acknowledge_a_send_whose_fsync_fails_and_recovers_after_a_restart() {
         var scene = Scene.of(ReplicationMode.SINGLE, 1);
         scene.sendAcknowledged(5);
         var node = scene.member(0);
@@ -156,7 +156,7 @@ final class PowerAndDiskTest {
     }
 
     @Test
-    void a_leader_whose_disk_hangs_acknowledges_nothing_that_it_does_not_keep() {
+    void a_leader_whose_disk_hangs_acknowledges_no_new_sends() {
         var scene = Scene.of(ReplicationMode.SYNC, 3);
         scene.sendAcknowledged(5);
         var hung = scene.member(0);
@@ -189,7 +189,7 @@ final class PowerAndDiskTest {
     }
 
     @Test
-    void a_leader_whose_disk_hangs_in_writes_loses_its_clients_and_the_lead_and_then_follows() {
+    void a_leader_whose_disk_hangs_in_writes_loses_its_clients_and_leadership_and_then_follows() {
         var scene = Scene.of(ReplicationMode.RAFT, 3);
         scene.sendThrough(5);
         var hung = scene.leader();

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 final class RunFiguresTest {
     @Test
-    void what_was_simulated_is_reported_per_minute_of_a_processor() {
+    void simulation_figures_are_reported_per_cpu_minute() {
         var one = new RunFigures(3_000_000, 500, 7, 2, 9, 1_800 * RunPlan.SECOND);
         var both = one.plus(one);
         assertThat(both.perCpuMinute(120 * RunPlan.SECOND))
@@ -17,7 +17,7 @@ final class RunFiguresTest {
     }
 
     @Test
-    void a_run_that_took_no_time_divides_by_none() {
+    void a_run_with_zero_cpu_time_does_not_divide_by_zero() {
         assertThat(RunFigures.NONE.perCpuMinute(0)).startsWith("per CPU minute: 0 events");
     }
 }

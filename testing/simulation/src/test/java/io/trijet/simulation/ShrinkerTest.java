@@ -25,7 +25,7 @@ final class ShrinkerTest {
 
     /// What needs one class of fault and four seconds of it is shrunk to just that.
     @Test
-    void only_what_is_needed_to_break_the_same_promise_is_left() {
+    void shrinking_keeps_only_the_faults_and_load_needed_for_the_same_violation() {
         var smallest = shrink(choice -> needsCause(choice) ? List.of("lost") : List.of());
         assertThat(plan(smallest).faults()).containsExactly(cause);
         assertThat(smallest.faultNanos()).isEqualTo(4 * RunPlan.SECOND);

@@ -49,7 +49,7 @@ final class SimulationRunTest {
     @ParameterizedTest
     @EnumSource(ReplicationMode.class)
     @Tag("long")
-    void a_few_seeds_of_each_mode_keep_every_promise(ReplicationMode mode) {
+    void a_few_seeds_of_each_mode_violate_no_guarantee(ReplicationMode mode) {
         for (long seed = 1; seed <= 10; seed++) {
             var result = SimulationRun.of(seed, RunOptions.of(Optional.of(mode), FAULT_NANOS));
             assertThat(result.violations()).as("seed " + seed).isEmpty();

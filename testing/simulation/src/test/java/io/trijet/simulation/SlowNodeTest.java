@@ -71,7 +71,7 @@ final class SlowNodeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"disk", "network", "CPU"})
-    void a_slow_leader_hands_over_within_seconds_and_says_why(String cause) {
+    void a_slow_leader_transfers_leadership_within_seconds_and_reports_the_cause(String cause) {
         sendFor(3);
         switch (cause) {
             case "disk" -> slowDisk(0, 3_600);
@@ -88,7 +88,7 @@ final class SlowNodeTest {
     }
 
     @Test
-    void it_leads_again_after_a_rest_that_doubles_with_a_relapse() {
+    void a_slow_node_leads_again_after_a_backoff_that_doubles_with_each_relapse() {
         for (int rest : List.of(30, 60)) {
             slowDisk(0, 10);
             sendFor(10 + rest);
@@ -123,7 +123,7 @@ final class SlowNodeTest {
     }
 
     @Test
-    void where_most_disks_are_slow_nobody_is() {
+    void no_node_is_judged_slow_if_most_disks_are_slow() {
         slowDisk(0, 3_600);
         slowDisk(1, 3_600);
         sendFor(30);
@@ -192,13 +192,13 @@ final class SlowNodeTest {
     }
 
     @Test
-    void where_all_are_starved_alike_nothing_moves() {
+    void leadership_does_not_move_if_all_nodes_are_equally_starved() {
         allStarveFor(120);
     }
 
     @Test
     @Tag("long")
-    void nor_does_it_in_an_hour() {
+    void leadership_does_not_move_during_an_hour_of_equal_starvation() {
         allStarveFor(3_600);
     }
 }

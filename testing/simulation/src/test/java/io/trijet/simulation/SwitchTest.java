@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /// Promotions and transfers by an operator.
 final class SwitchTest {
     @Test
-    void a_send_is_never_acknowledged_with_one_copy_and_again_when_the_slave_is_back() {
+    void sync_sends_are_not_acknowledged_until_the_slave_is_back() {
         var scene = Scene.of(ReplicationMode.SYNC, 2);
         scene.sendAcknowledged(3);
         scene.kill(scene.member(1));
@@ -29,7 +29,7 @@ final class SwitchTest {
     }
 
     @Test
-    void a_slave_that_lags_makes_sends_time_out_and_not_lie() {
+    void a_paused_slave_makes_sends_time_out_without_a_false_acknowledgement() {
         var scene = Scene.of(ReplicationMode.SYNC, 2);
         scene.sendAcknowledged(3);
         scene.member(1).machine().pause();
@@ -107,7 +107,7 @@ final class SwitchTest {
     }
 
     @Test
-    void a_former_master_that_is_ahead_is_cut_and_the_new_one_never_rewinds() {
+    void a_former_master_that_is_ahead_is_truncated_and_the_new_one_never_rewinds() {
         var scene = Scene.of(ReplicationMode.ASYNC, 2);
         scene.sendAcknowledged(5);
         scene.untilEqual();
@@ -162,7 +162,7 @@ final class SwitchTest {
     }
 
     @Test
-    void a_lost_answer_and_a_retry_on_the_new_leader_leave_one_or_two_copies_never_none() {
+    void a_send_retried_on_the_new_leader_after_a_lost_response_is_stored_once_or_twice() {
         var scene = Scene.of(ReplicationMode.SYNC, 3);
         scene.sendAcknowledged(3);
         var id = scene.nextId();

@@ -30,7 +30,7 @@ final class UserChangesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
-    void who_was_shut_out_is_out_on_every_node_and_all_decide_the_same_after_any_switch(long seed) {
+    void a_revoked_user_is_denied_on_every_node_and_all_nodes_agree_after_any_failover(long seed) {
         new ChangingUsers(Scene.of(ReplicationMode.RAFT, 3, seed, 64 * 1024)).check();
     }
 

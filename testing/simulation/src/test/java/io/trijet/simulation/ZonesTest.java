@@ -44,7 +44,7 @@ final class ZonesTest {
     }
 
     @Test
-    void what_was_acknowledged_is_on_the_disk_of_the_smaller_zone() {
+    void acknowledged_messages_are_on_the_disk_of_the_smaller_zone() {
         var scene = Scene.inZones(3, TWO_ZONES);
         scene.member(1).machine().disk().faults().slowUntil(Long.MAX_VALUE, 50 * RunPlan.MILLI);
         scene.sendAcknowledged(20);
@@ -68,7 +68,7 @@ final class ZonesTest {
     }
 
     @Test
-    void an_operator_relaxes_it_and_that_outlasts_a_restart() {
+    void a_relaxed_zone_rule_survives_a_restart() {
         var scene = Scene.inZones(3, TWO_ZONES);
         scene.kill(scene.member(1));
         for (int number : List.of(0, 2)) relax(scene, number, true);
@@ -98,7 +98,7 @@ final class ZonesTest {
     }
 
     @Test
-    void the_lead_goes_to_the_preferred_zone_and_returns_there() {
+    void leadership_moves_to_the_preferred_zone_and_returns_there() {
         var scene = Scene.inZones(3, new ZoneLayout(2, false, true));
         scene.until("the preferred zone leads", () -> scene.leads(scene.member(1)));
         long term = scene.replication(scene.member(1)).leadership().term();

@@ -17,7 +17,7 @@ final class DeterminismTest {
     private static final NodeId B = new NodeId("b");
 
     @Test
-    void the_same_seed_gives_the_same_trace_and_another_one_another() {
+    void the_trace_is_the_same_for_one_seed_and_differs_for_another() {
         assertThat(trace(5)).isEqualTo(trace(5)).isNotEqualTo(trace(6));
     }
 

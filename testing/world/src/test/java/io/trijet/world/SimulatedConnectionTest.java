@@ -50,7 +50,7 @@ final class SimulatedConnectionTest {
     }
 
     @Test
-    void an_answer_that_meets_a_cut_comes_after_it_healed_or_never() {
+    void a_response_sent_during_a_link_cut_arrives_only_after_it_is_healed() {
         var connection = connect();
         network.cutOneWay(SERVER, CLIENT);
         connection.push(text("late"));
@@ -78,7 +78,7 @@ final class SimulatedConnectionTest {
     }
 
     @Test
-    void a_killed_node_resets_its_connections_and_a_vanished_one_says_nothing() {
+    void a_killed_node_resets_its_connections_and_a_power_cut_does_not() {
         connect();
         node.kill();
         world.runFor(10 * MILLI);

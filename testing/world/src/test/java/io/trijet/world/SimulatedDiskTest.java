@@ -27,7 +27,7 @@ final class SimulatedDiskTest {
     private final List<String> heard = new ArrayList<>();
 
     @Test
-    void what_was_fsynced_survives_a_power_cut_whole() throws IOException {
+    void an_fsynced_sector_has_its_old_or_its_new_content_after_a_power_cut() throws IOException {
         for (int seed = 0; seed < 50; seed++) {
             var each = new SimulatedDisk(new World(seed));
             var file = each.create("f", 0);
@@ -73,7 +73,7 @@ final class SimulatedDiskTest {
     }
 
     @Test
-    void a_name_is_durable_only_after_the_names_were_fsynced() throws IOException {
+    void a_new_file_name_is_durable_only_after_a_directory_fsync() throws IOException {
         int lost = 0;
         for (int seed = 0; seed < 40; seed++) {
             var each = new SimulatedDisk(new World(seed));
@@ -88,7 +88,7 @@ final class SimulatedDiskTest {
     }
 
     @Test
-    void names_that_are_fsynced_without_waiting_are_those_from_before_the_call() throws IOException {
+    void an_asynchronous_directory_fsync_covers_only_names_created_before_the_call() throws IOException {
         int lost = 0;
         for (int seed = 0; seed < 40; seed++) {
             var world = new World(seed);
@@ -141,7 +141,7 @@ final class SimulatedDiskTest {
     }
 
     @Test
-    void a_failed_fsync_drops_what_it_should_have_kept_and_the_next_one_does_not_bring_it_back() throws IOException {
+    void a_failed_fsync_loses_its_data_and_a_later_fsync_does_not_restore_it() throws IOException {
         var file = disk.create("f", 64 * SECTOR);
         file.fsync();
         disk.fsyncNames();
@@ -229,7 +229,7 @@ final class SimulatedDiskTest {
     }
 
     @Test
-    void rot_misdirection_loss_and_shortening_change_what_is_read() throws IOException {
+    void corruption_misdirected_writes_lost_writes_and_truncation_are_visible_to_reads() throws IOException {
         var file = disk.create("f", 4 * SECTOR);
         disk.rot("f", 5, 3);
         assertThat(disk.bytes("f")[5]).isEqualTo((byte) 8);
@@ -278,7 +278,7 @@ final class SimulatedDiskTest {
     }
 
     @Test
-    void what_a_dead_process_had_open_is_void_and_its_lock_free() throws IOException {
+    void a_killed_process_loses_its_open_files_and_its_lock() throws IOException {
         var file = disk.create("f", 0);
         assertThat(disk.lock("lock", "n0")).isTrue();
         assertThat(disk.lock("lock", "n0 again")).isFalse();

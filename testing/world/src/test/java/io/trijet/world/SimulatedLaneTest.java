@@ -24,7 +24,7 @@ final class SimulatedLaneTest {
     }
 
     @Test
-    void a_write_that_hangs_keeps_every_lane_of_its_node_and_no_other() {
+    void a_hung_write_blocks_every_lane_of_its_node_and_no_other_node() {
         var network = new SimulatedNetwork(world);
         var hung = new SimulatedNode(world, network, new NodeId("hung"));
         var other = new SimulatedNode(world, network, new NodeId("other"));
@@ -46,7 +46,7 @@ final class SimulatedLaneTest {
     }
 
     @Test
-    void what_the_end_of_a_pass_posts_waits_for_all_that_the_pass_spends() {
+    void a_task_posted_at_the_end_of_a_pass_waits_for_the_time_that_the_pass_spends() {
         lane.post(() -> lane.defer(() -> {
             lane.post(() -> heard.add("at " + world.nanos()));
             world.spend(500);
@@ -56,7 +56,7 @@ final class SimulatedLaneTest {
     }
 
     @Test
-    void a_paused_lane_gathers_and_an_ended_one_forgets() {
+    void a_paused_lane_queues_its_tasks_and_an_ended_one_drops_them() {
         lane.pause();
         lane.post(() -> heard.add("gathered"));
         world.runFor(10);
@@ -94,7 +94,7 @@ final class SimulatedLaneTest {
     }
 
     @Test
-    void only_its_own_tasks_are_on_the_lane() {
+    void a_lane_is_current_only_inside_its_own_tasks() {
         assertThat(lane.isCurrent()).isFalse();
         lane.post(() -> heard.add("current " + lane.isCurrent()));
         world.runFor(1);

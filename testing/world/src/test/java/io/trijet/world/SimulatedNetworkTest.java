@@ -25,7 +25,7 @@ final class SimulatedNetworkTest {
     private MemorySegment kept = MemorySegment.NULL;
 
     @Test
-    void a_message_arrives_copied_and_is_poisoned_after_the_call() {
+    void a_message_is_copied_when_sent_and_its_buffer_is_poisoned_after_delivery() {
         startBoth();
         var body = text("hello");
         a.environment().network().send(B, "log", text("> "), body);
@@ -163,7 +163,7 @@ final class SimulatedNetworkTest {
     }
 
     @Test
-    void what_a_task_sends_after_the_moment_of_its_death_is_never_sent() {
+    void a_message_sent_after_the_simulated_time_of_a_crash_is_never_delivered() {
         startBoth();
         heard.clear();
         long death = world.nanos() + MILLI;

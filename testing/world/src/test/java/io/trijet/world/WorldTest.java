@@ -13,7 +13,7 @@ final class WorldTest {
     private final List<String> heard = new ArrayList<>();
 
     @Test
-    void things_happen_by_time_and_then_in_the_order_they_were_asked_for() {
+    void events_run_in_order_of_time_and_then_of_scheduling() {
         world.at(20, () -> heard.add("third"));
         world.at(10, () -> heard.add("first"));
         world.at(10, () -> heard.add("second"));
@@ -23,7 +23,7 @@ final class WorldTest {
     }
 
     @Test
-    void a_cancelled_thing_does_not_happen() {
+    void a_cancelled_event_does_not_run() {
         world.at(10, () -> heard.add("never")).cancel();
         world.runUntil(20);
         assertThat(heard).isEmpty();
@@ -41,7 +41,7 @@ final class WorldTest {
     }
 
     @Test
-    void an_invariant_is_checked_after_every_happening() {
+    void an_invariant_is_checked_after_every_event() {
         world.invariant(() -> {
             if (heard.size() > 1) throw new AssertionError("two at " + world.nanos());
         });

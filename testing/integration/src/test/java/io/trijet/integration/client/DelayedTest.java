@@ -37,7 +37,7 @@ final class DelayedTest {
     }
 
     @Test
-    void a_delay_is_reported_as_a_level_a_time_span_or_a_date() throws Exception {
+    void a_delay_can_be_a_level_a_duration_or_a_timestamp() throws Exception {
         DefaultMQProducer producer = clients.producer();
         Message level = message("level 2");
         level.setDelayTimeLevel(2);
@@ -78,7 +78,7 @@ final class DelayedTest {
     }
 
     @Test
-    void a_delay_beyond_the_limit_is_rejected_with_a_sentence() throws Exception {
+    void a_delay_beyond_the_limit_is_rejected_with_the_name_of_the_limit() throws Exception {
         DefaultMQProducer producer = clients.producer();
         Message tooLate = message("too late");
         tooLate.setDelayTimeSec(4 * 24 * 3600);

@@ -95,7 +95,7 @@ final class FailedMessagesTest {
 
     @Test
     @SuppressWarnings("deprecation") // The only way to reach the fallback without a broken broker.
-    void what_the_broker_cannot_take_back_the_consumer_sends_itself() throws Exception {
+    void a_consumer_whose_send_back_fails_sends_the_retry_or_dead_letter_itself() throws Exception {
         send("again", "dead");
         Received received = new Received();
         DefaultMQPushConsumer consumer = consumer(group, topic);

@@ -172,7 +172,7 @@ final class GrpcClientsTest {
     }
 
     @Test
-    void what_one_protocol_sends_the_other_receives() throws Exception {
+    void grpc_and_remoting_clients_receive_each_others_messages() throws Exception {
         Producer producer = producer();
         producer.send(message(topic, "by gRPC")
                 .setTag("t")
@@ -207,7 +207,7 @@ final class GrpcClientsTest {
 
     /// A simple consumer asks one broker name after the other, and does not have to wait at those that have nothing.
     @Test
-    void each_receive_gets_a_message_wherever_it_lies() throws Exception {
+    void each_receive_finds_the_message_in_any_queue() throws Exception {
         Producer producer = producer();
         SimpleConsumer consumer = clients.simpleConsumer(group, topic, FilterExpression.SUB_ALL);
         for (int i = 0; i < 12; i++) {

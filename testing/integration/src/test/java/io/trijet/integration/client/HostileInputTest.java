@@ -29,7 +29,7 @@ final class HostileInputTest {
     }
 
     @Test
-    void garbage_closes_the_connection_and_others_go_on() throws Exception {
+    void random_bytes_close_only_their_own_connection() throws Exception {
         DefaultMQProducer producer = clients.producer();
         String topic = Clients.unique("hostile");
         producer.send(new Message(topic, "before".getBytes(UTF_8)));

@@ -74,7 +74,7 @@ final class MqAdminTest {
     }
 
     @Test
-    void stats_all_counts_what_came() throws Exception {
+    void stats_all_counts_the_sent_messages() throws Exception {
         DefaultMQProducer producer = clients.producer();
         for (int i = 0; i < 30; i++) producer.send(new Message(topic, "hello".getBytes(UTF_8)));
         String line = mqadmin("statsAll", "-a", "-t", topic)

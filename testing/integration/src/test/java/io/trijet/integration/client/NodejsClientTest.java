@@ -53,7 +53,7 @@ final class NodejsClientTest {
     }
 
     @Test
-    void it_sends_and_consumes_normal_ordered_delayed_and_transactional_messages() throws Exception {
+    void the_nodejs_client_sends_and_consumes_normal_ordered_delayed_and_transactional_messages() throws Exception {
         for (String kind : List.of("normal", "ordered", "delayed", "transactions"))
             admin.createTopic(topic + "-" + kind, QUEUES, Permission.READ_WRITE);
         var orderly = JsonObject.builder().put("consumeMessageOrderly", true).build();
@@ -73,7 +73,7 @@ final class NodejsClientTest {
 
     @Test
     @SuppressWarnings("deprecation") // Only the client's internals can set a wrong flag.
-    void it_receives_what_a_remoting_producer_compressed_and_a_corrupt_body_fails_alone() throws Exception {
+    void the_nodejs_client_reads_compressed_bodies_and_only_a_corrupt_one_fails() throws Exception {
         admin.createTopic(topic, 1, Permission.READ_WRITE);
         try (var clients = new Clients(SharedCluster.namesrv())) {
             var producer = clients.producer();

@@ -127,7 +127,7 @@ final class OperatorTest {
     @ParameterizedTest
     @ValueSource(strings = {"n0", "n1", "n2"})
     @Order(1)
-    void what_is_printed_is_true_whichever_node_is_asked(String node) throws Exception {
+    void mqadmin_output_is_correct_on_every_node(String node) throws Exception {
         check(cluster.node(node));
     }
 
@@ -138,7 +138,7 @@ final class OperatorTest {
     @ParameterizedTest
     @ValueSource(strings = {"n0", "n1", "n2"})
     @Order(1)
-    void each_thing_is_counted_once(String node) {
+    void mqadmin_lists_each_message_queue_connection_and_master_once(String node) {
         String namesrv = cluster.node(node).namesrvAddress();
 
         String found = MqAdmin.run(namesrv, "queryMsgByKey -t " + TOPIC + " -k same-key");
@@ -192,7 +192,7 @@ final class OperatorTest {
 
     @Test
     @Order(3)
-    void what_is_printed_is_true_with_a_node_down() throws Exception {
+    void mqadmin_output_is_correct_with_a_node_down() throws Exception {
         cluster.kill("n2");
         String dead = cluster.node("n2").brokerAddress();
         Awaitility.await("its groups to have leaders")

@@ -125,7 +125,7 @@ final class SendingTest {
     }
 
     @Test
-    void a_message_beyond_every_limit_is_refused_and_disturbs_nobody_on_the_connection() throws Exception {
+    void an_oversized_message_is_rejected_without_affecting_other_sends_on_the_connection() throws Exception {
         DefaultMQProducer producer = clients.producer();
         producer.setMaxMessageSize(32 << 20);
         producer.setCompressMsgBodyOverHowmuch(Integer.MAX_VALUE);

@@ -28,7 +28,7 @@ final class AsyncFailoverTest {
     private final String topic = Clients.unique("async");
 
     @Test
-    void after_a_kill_under_load_replicas_agree_and_what_is_missing_is_what_was_not_shipped() throws Exception {
+    void after_a_kill_under_load_replicas_agree_and_only_the_newest_sends_are_lost() throws Exception {
         try (var cluster = TestCluster.of(ClusterMode.ASYNC, 2).start()) {
             cluster.createTopic(topic, 4);
             try (var traffic = cluster.send(topic, PACE)) {

@@ -45,7 +45,7 @@ final class ComparisonTest {
     }
 
     @Test
-    void async_replication_switches_by_hand_and_has_two_writers() throws Exception {
+    void async_replication_needs_a_manual_failover_and_allows_a_split_brain() throws Exception {
         var result = compared(ClusterMode.ASYNC);
         var crash = Objects.requireNonNull(result.crash());
         assertThat(crash.automatic()).isFalse();

@@ -32,7 +32,7 @@ final class GrowingClusterTest {
     private int deaths;
 
     @Test
-    void three_nodes_become_five_and_three_others() throws Exception {
+    void a_cluster_grows_to_five_nodes_and_replaces_its_original_three_without_a_failed_send() throws Exception {
         try (TestCluster cluster = TestCluster.raft()
                 .with("add-broker-names-after", "0s")
                 .onServers()

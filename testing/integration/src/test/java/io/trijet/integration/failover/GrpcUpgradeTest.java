@@ -46,17 +46,17 @@ final class GrpcUpgradeTest {
 
     /// That release defaults to one event loop, and can corrupt responses with several.
     @Test
-    void from_level_3_clients_do_not_notice_it_and_a_receipt_handle_outlives_it() throws Exception {
+    void an_upgrade_from_level_3_is_invisible_to_clients_and_keeps_receipt_handles_valid() throws Exception {
         upgrade("4880c55b", 3, /* onServers= */ false, /* rollsBack= */ false);
     }
 
     @Test
-    void from_level_4_clients_do_not_notice_it_and_a_receipt_handle_outlives_it() throws Exception {
+    void an_upgrade_from_level_4_is_invisible_to_clients_and_keeps_receipt_handles_valid() throws Exception {
         upgrade("0b7947a4", 4, /* onServers= */ true, /* rollsBack= */ false);
     }
 
     @Test
-    void from_level_5_clients_notice_neither_it_nor_the_rollback_of_a_node() throws Exception {
+    void an_upgrade_from_level_5_and_the_rollback_of_a_node_are_invisible_to_clients() throws Exception {
         upgrade("56fc0ad9", 5, /* onServers= */ false, /* rollsBack= */ true);
     }
 

@@ -31,7 +31,7 @@ final class InterruptedGrowthTest {
     private int deaths;
 
     @Test
-    void the_change_ends_without_its_command_whoever_dies() throws Exception {
+    void a_node_replacement_completes_by_itself_although_nodes_are_killed() throws Exception {
         try (var cluster = TestCluster.raft().patient().start();
                 var commands = Executors.newVirtualThreadPerTaskExecutor()) {
 

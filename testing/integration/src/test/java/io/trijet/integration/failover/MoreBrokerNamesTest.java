@@ -65,7 +65,7 @@ final class MoreBrokerNamesTest {
     }
 
     @Test
-    void one_command_gives_two_new_nodes_their_share_of_the_room_and_of_the_load() throws Exception {
+    void one_command_gives_two_new_nodes_their_share_of_the_data_and_of_the_load() throws Exception {
         try (var cluster = TestCluster.raft()
                 .growing()
                 .patient()

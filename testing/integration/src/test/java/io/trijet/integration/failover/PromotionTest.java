@@ -25,7 +25,7 @@ final class PromotionTest {
     private final String topic = Clients.unique("promotion");
 
     @Test
-    void a_living_master_hands_over_and_becomes_a_slave() throws Exception {
+    void a_promotion_turns_the_live_master_into_a_slave() throws Exception {
         try (TestCluster cluster =
                         TestCluster.of(ClusterMode.SYNC, 3).onServers().start();
                 Clients clients = new Clients(cluster.namesrv())) {

@@ -116,7 +116,7 @@ final class RaftFailoverTest {
     }
 
     @Test
-    void what_was_acknowledged_is_there_after_all_nodes_died_at_once() throws Exception {
+    void acknowledged_messages_survive_killing_all_nodes_at_once() throws Exception {
         var load = ServerLoad.on(cluster);
         try (var traffic = cluster.send(topic, PACE)) {
             Sends.awaitFromEach(traffic, cluster.plan().brokerNames());
@@ -131,7 +131,7 @@ final class RaftFailoverTest {
     }
 
     @Test
-    void a_node_with_an_empty_disk_learns_the_log_is_admitted_and_counts() throws Exception {
+    void a_node_with_an_empty_disk_copies_the_log_and_counts_towards_the_majority() throws Exception {
         var nodes = cluster.plan().nodes();
         var empty = nodes.get(2);
         var other = nodes.get(1);
@@ -164,7 +164,7 @@ final class RaftFailoverTest {
     }
 
     @Test
-    void a_leader_that_slept_through_its_deposition_acknowledges_nothing_of_its_own() throws Exception {
+    void a_deposed_leader_that_resumes_from_a_pause_acknowledges_nothing_that_is_lost() throws Exception {
         var queue = new MessageQueue(topic, BROKER_NAME, 0);
         var run = SentMessageId.newRun();
         var load = ServerLoad.on(cluster);

@@ -32,7 +32,7 @@ final class VerificationResultTest {
             new SendingApplication.Pace(2, Duration.ofMillis(5), OptionalInt.empty());
 
     @Test
-    void a_follower_that_is_behind_has_lost_nothing_and_a_message_that_nobody_has_is_lost(@TempDir Path directory)
+    void a_message_counts_as_lost_if_no_replica_has_it_but_not_if_a_follower_lags(@TempDir Path directory)
             throws Exception {
         var shape = new ClusterShape(ClusterMode.RAFT, 3, 3, ClusterPlan.Flush.SYNC);
         var setup = new Trial.Setup(shape, directory.resolve("cluster"), Map.of(), true, Programs.node());

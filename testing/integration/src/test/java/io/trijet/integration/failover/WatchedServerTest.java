@@ -160,7 +160,7 @@ final class WatchedServerTest {
     }
 
     @Test
-    void a_node_that_rejects_its_data_is_not_started_again_and_its_code_is_the_parents() throws Exception {
+    void a_node_that_rejects_its_data_is_not_restarted_and_the_watchdog_exits_with_its_code() throws Exception {
         Files.writeString(
                 node.configFile(), Files.readString(node.configFile()).replace("mode = single", "mode = async"));
         assertThat(exitOf(start())).as(said()).isEqualTo(78);
@@ -170,7 +170,7 @@ final class WatchedServerTest {
     }
 
     @Test
-    void what_the_parent_cannot_read_itself_is_rejected_before_there_is_a_child() throws Exception {
+    void the_watchdog_rejects_an_invalid_configuration_before_it_starts_a_node() throws Exception {
         Files.writeString(node.configFile(), "retenton = 1h\n");
         assertThat(exitOf(start())).as(said()).isEqualTo(78);
         assertThat(said()).contains("did you mean 'retention'?").doesNotContain("node started by its watchdog");

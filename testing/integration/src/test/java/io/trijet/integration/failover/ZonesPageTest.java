@@ -56,7 +56,7 @@ final class ZonesPageTest {
     }
 
     @Test
-    void the_larger_zone_goes_on_alone_after_one_command_and_goes_back_to_two() throws Exception {
+    void the_larger_zone_acknowledges_alone_after_zone_relax_until_zone_enforce() throws Exception {
         var blocks = blocks();
         try (var cluster = inTwoZones().start()) {
             cluster.createTopic("drill", 1);
@@ -134,7 +134,7 @@ final class ZonesPageTest {
     }
 
     @Test
-    void the_smaller_zone_goes_on_alone_after_one_command_and_loses_nothing() throws Exception {
+    void the_smaller_zone_continues_alone_after_a_forced_recovery_and_loses_nothing() throws Exception {
         var blocks = blocks();
         try (var cluster = inTwoZones().onServers().start()) {
             cluster.createTopic("drill", 1);
@@ -173,7 +173,7 @@ final class ZonesPageTest {
     }
 
     @Test
-    void leads_follow_the_settings_and_a_new_node_brings_its_zone_into_the_list() throws Exception {
+    void leadership_follows_the_settings_and_a_new_nodes_zone_is_listed() throws Exception {
         try (var cluster = TestCluster.raft().patient().with("zone", "east").start()) {
             assertThat(cluster.trijetHere("config", "set", "may-lead=false", "--node", "n1"))
                     .startsWith("0 ");

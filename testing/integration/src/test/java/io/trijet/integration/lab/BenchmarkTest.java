@@ -26,7 +26,7 @@ final class BenchmarkTest {
     private Path directory;
 
     @Test
-    void the_benchmark_makes_room_reports_where_it_is_and_ends_with_its_figures() throws Exception {
+    void the_benchmark_pauses_the_lab_streams_its_progress_and_ends_with_its_figures() throws Exception {
         Programs.useBuild();
         var data = directory.resolve("data");
         var settings = TestLab.settings(data, Optional.of(1));

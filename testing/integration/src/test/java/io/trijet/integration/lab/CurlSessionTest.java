@@ -61,7 +61,7 @@ final class CurlSessionTest {
     }
 
     @Test
-    void a_sync_cluster_loses_its_master_and_nothing_else() throws Exception {
+    void a_sync_cluster_loses_no_message_when_its_master_is_replaced() throws Exception {
         var settings = settings();
         try (var lab = Lab.open(settings, false);
                 var curl = new Curl(settings.ports().lab())) {
@@ -262,7 +262,7 @@ final class CurlSessionTest {
     }
 
     @Test
-    void programs_have_the_same_powers_under_v1() throws Exception {
+    void the_v1_api_can_send_control_nodes_promote_and_verify() throws Exception {
         var settings = settings();
         try (var lab = Lab.open(settings, false);
                 var curl = new Curl(settings.ports().lab())) {

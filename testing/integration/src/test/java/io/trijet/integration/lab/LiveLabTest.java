@@ -170,7 +170,7 @@ final class LiveLabTest {
     }
 
     @Test
-    void a_node_is_drained_and_restarted_and_a_paused_one_loses_its_crown() throws Exception {
+    void a_node_can_be_drained_and_restarted_and_a_paused_leader_is_replaced() throws Exception {
         var old = leader(curl.page("/v1/state"));
         assertThat(curl.post("/v1/nodes/" + old + "/drain", "").status()).isEqualTo(200);
         awaitState(state -> !leader(state).isEmpty() && !leader(state).equals(old));
@@ -196,7 +196,7 @@ final class LiveLabTest {
     }
 
     @Test
-    void everything_can_be_read_by_people_too_and_no_foreign_page_changes_anything() throws Exception {
+    void lab_state_is_available_as_tables_and_cross_site_requests_are_rejected() throws Exception {
         var page = curl.page("/v1/nodes/n1");
         assertThat(page.path("node").asString("")).isEqualTo("n1");
         assertThat(page.path("groups").path(0).path("group").asString("")).isEqualTo(SHARD);
@@ -227,7 +227,7 @@ final class LiveLabTest {
     }
 
     @Test
-    void what_is_misspelt_or_misplaced_is_rejected_and_changes_nothing() throws Exception {
+    void misspelt_or_misplaced_parameters_are_rejected_and_change_nothing() throws Exception {
         for (var body : List.of("{\"cuont\":5}", "[1,2]", "\"x\""))
             assertThat(curl.post("/v1/messages", body).status()).as(body).isEqualTo(400);
         assertThat(curl.post("/v1/messages?count=5", "").status()).isEqualTo(400);
@@ -365,7 +365,7 @@ final class LiveLabTest {
     }
 
     @Test
-    void slow_disks_are_slow_and_a_leader_with_a_full_one_hands_over_until_they_are_healed() throws Exception {
+    void a_slow_disk_delays_sends_and_a_leader_with_a_full_disk_transfers_leadership() throws Exception {
         for (var need : List.of(Prerequisite.STRACE, Prerequisite.VOLUME))
             assumeTrue(need.isMet(), () -> "skipped, needs " + need.text());
         slowDisksAreSlowUntilTheyAreHealed();

@@ -84,7 +84,7 @@ final class CommandsTest {
     /// The list of sub-commands shows only the first line of each description.
     @ParameterizedTest
     @ValueSource(strings = {"tools", "server"})
-    void no_sub_command_is_listed_with_half_a_sentence(String program) throws Exception {
+    void every_sub_command_summary_is_a_complete_sentence(String program) throws Exception {
         assertThat(cells(program).filter(cells -> cells[0].contains(" ")).map(cells -> cells[0] + ": " + cells[1]))
                 .isNotEmpty()
                 .allMatch(line -> line.endsWith(".") || line.endsWith("'"));

@@ -47,7 +47,7 @@ final class FinishedBuildTest {
     }
 
     @Test
-    void an_updated_jdk_runs_the_same_build_and_is_trained_with_once() throws Exception {
+    void a_jdk_update_repeats_the_training_once_but_not_the_build() throws Exception {
         assertThat(checkout.run("build").output()).contains("training");
         checkout.release("25.0.2");
 
@@ -116,7 +116,7 @@ final class FinishedBuildTest {
     }
 
     @Test
-    void a_collector_for_all_java_programs_of_the_machine_stops_nothing() throws Exception {
+    void a_collector_in_java_tool_options_does_not_conflict_with_the_launchers_own() throws Exception {
         var file = argumentFile(checkout.run("server"));
         var arguments = Files.write(temporary.resolve("server.args"), file);
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
@@ -138,7 +138,7 @@ final class FinishedBuildTest {
 
     /// Java would take arguments for ASCII, and lose all other letters.
     @Test
-    void texts_keep_their_letters_where_no_locale_is_set_or_one_that_is_missing() throws Exception {
+    void the_launcher_falls_back_to_a_utf_8_locale_if_none_is_set_or_it_is_missing() throws Exception {
         Checkout.program(checkout.jdk().resolve("bin/java"), "#!/bin/sh\necho \"locale=$LC_ALL\"\n");
         assertThat(checkout.run("status").lines()).contains("locale=C.UTF-8");
         assertThat(checkout.run(Map.of("LC_ALL", "xx_XX.UTF-8"), "status").lines())

@@ -28,7 +28,7 @@ final class NodeOptionsTest {
     }
 
     @Test
-    void a_nodes_heap_is_what_the_environment_says() throws Exception {
+    void the_heap_of_a_node_is_taken_from_the_environment() throws Exception {
         var run = checkout.run(Map.of("TRIJET_NODE_HEAP", "2g"), "server", "-c", "n0.conf");
         assertThat(run.lines()).containsSubsequence("-Xmx2g", "io.trijet.server.Main", "server", "-c", "n0.conf");
         assertThat(run.lines().getFirst()).startsWith("@").endsWith("/server.args");
@@ -82,7 +82,7 @@ final class NodeOptionsTest {
     }
 
     @Test
-    void whoever_starts_nodes_is_given_their_heap_and_keeps_its_own() throws Exception {
+    void the_lab_passes_the_node_heap_to_its_nodes_and_does_not_use_it_itself() throws Exception {
         var run = checkout.run(Map.of("TRIJET_NODE_HEAP", "2g"), "up");
         assertThat(run.lines())
                 .contains("options=-XX:MaxDirectMemorySize=4g  -Xmx2g")
@@ -106,7 +106,7 @@ final class NodeOptionsTest {
     }
 
     @Test
-    void another_collector_is_instead_of_ours() throws Exception {
+    void a_collector_in_the_node_options_replaces_the_default() throws Exception {
         var run = checkout.run(Map.of("TRIJET_NODE_OPTIONS", "-Dx=y -XX:+UseG1GC"), "server");
         assertThat(run.lines()).containsSubsequence("-XX:-UseSerialGC", "-Dx=y", "-XX:+UseG1GC", "server");
     }
@@ -160,7 +160,7 @@ final class NodeOptionsTest {
     }
 
     @Test
-    void a_heap_that_is_no_size_is_rejected_with_an_example() throws Exception {
+    void an_invalid_heap_size_is_rejected_with_an_example() throws Exception {
         var run = checkout.run(Map.of("TRIJET_NODE_HEAP", "lots"), "server");
         assertThat(run.code()).isEqualTo(78);
         assertThat(run.output()).contains("TRIJET_NODE_HEAP is 'lots'").contains("2g");

@@ -47,7 +47,7 @@ final class ApplyTest {
     }
 
     @Test
-    void a_cluster_becomes_what_a_file_says_and_reports_it_again() throws Exception {
+    void apply_changes_a_cluster_to_match_a_file_and_prunes_only_when_confirmed() throws Exception {
         try (var cluster = TestCluster.of(ClusterMode.SINGLE, 1).patient().start()) {
             namesrv = cluster.namesrv();
             assertThat(apply(description(), "--dry-run"))

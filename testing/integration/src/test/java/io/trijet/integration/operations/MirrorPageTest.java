@@ -43,7 +43,7 @@ final class MirrorPageTest {
     }
 
     @Test
-    void a_group_gets_each_message_once_on_its_way_there_and_back() throws Exception {
+    void a_group_gets_each_message_once_across_a_switchover_and_a_switch_back() throws Exception {
         var blocks = BLOCK.matcher(Files.readString(SourceTree.root().resolve("docs/mirror.md")))
                 .results()
                 .map(block -> block.group(1))

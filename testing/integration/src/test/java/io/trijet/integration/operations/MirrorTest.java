@@ -172,7 +172,7 @@ final class MirrorTest {
     }
 
     @Test
-    void where_several_queues_go_into_one_a_group_skips_nothing_of_the_slowest() throws Exception {
+    void a_group_skips_nothing_when_several_source_queues_map_to_one_queue() throws Exception {
         var source = createAtSource();
         for (String name : List.of("broker-a", "broker-b")) {
             sendTo(name, "of " + name);
@@ -245,7 +245,7 @@ final class MirrorTest {
     }
 
     @Test
-    void going_back_passes_only_what_the_group_has_consumed_at_one_of_the_sites() throws Exception {
+    void a_switch_back_skips_only_messages_that_the_group_consumed_at_either_site() throws Exception {
         createAtSource();
         sendTo("broker-a", "mirrored");
         mirror(SharedCluster.namesrv(), elsewhere.namesrv());

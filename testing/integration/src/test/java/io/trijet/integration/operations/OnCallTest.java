@@ -90,7 +90,7 @@ final class OnCallTest {
     }
 
     @Test
-    void commands_and_the_console_answer_all_five() throws Exception {
+    void the_commands_and_the_console_answer_all_five_on_call_questions() throws Exception {
         assertThat(blocks).extracting(List::size).containsExactly(1, 2, 5, 4, 2);
         typeUntil(
                 blocks.get(0).getFirst(),

@@ -29,7 +29,7 @@ final class ReleasedDataTest {
     @ParameterizedTest
     @CsvSource({"SINGLE,1,single-0.1.0", "SYNC,2,sync-0.1.0"})
     @Tag("long")
-    void so_does_that_of_the_other_modes(ClusterMode mode, int nodes, String name) throws Exception {
+    void released_data_of_the_other_modes_opens_intact(ClusterMode mode, int nodes, String name) throws Exception {
         requireWhole(mode, nodes, name);
     }
 

@@ -35,7 +35,7 @@ final class AdviceTest {
     private static final Pattern TEXT = Pattern.compile("\"(?:[^\"\\\\\\n]|\\\\.)*\"");
 
     @Test
-    void nobody_is_asked_to_delete_a_data_directory() throws IOException {
+    void no_message_or_page_advises_deleting_a_data_directory() throws IOException {
         var found = new ArrayList<String>();
         for (var source : SourceTree.main()) for (var text : texts(source)) if (isBad(text)) found.add(text);
         try (var pages = Files.list(SourceTree.root().resolve("docs"))) {

@@ -42,19 +42,19 @@ final class HelmChartTest {
     }
 
     @Test
-    void helm_finds_nothing_to_object_to() {
+    void the_chart_passes_strict_helm_lint() {
         var found = CHART.lint().strict().call();
         assertThat(found.isFailed()).as(String.join("\n", found.getMessages())).isFalse();
     }
 
     @Test
-    void its_default_values_make_what_the_file_for_kubernetes_has() throws IOException {
+    void the_default_values_render_the_plain_kubernetes_manifest() throws IOException {
         var plain = objects(Files.readString(PACKAGE.resolve("kubernetes/trijet.yaml")));
         assertThat(objects(release().call())).isEqualTo(plain);
     }
 
     @Test
-    void more_nodes_than_the_cluster_was_formed_with_wait_to_be_added() throws IOException {
+    void nodes_beyond_the_initial_count_are_not_listed_as_members() throws IOException {
         var grown =
                 release().set("nodes", 5).set("settings.max-message", "8MiB").call();
         assertThat(grown).contains("replicas: 5");
@@ -83,7 +83,7 @@ final class HelmChartTest {
     }
 
     @Test
-    void one_address_is_a_service_with_a_port_for_every_broker_name_and_routes_name_it() throws IOException {
+    void one_address_creates_a_service_with_a_port_for_each_broker_name_and_sets_the_public_host() throws IOException {
         var inside =
                 release().withNamespace("shop").set("oneAddress.enabled", true).call();
         var outside = release()

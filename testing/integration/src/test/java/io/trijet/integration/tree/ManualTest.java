@@ -62,7 +62,7 @@ final class ManualTest {
     }
 
     @Test
-    void no_page_dates_what_it_says() throws IOException {
+    void no_page_contains_a_date() throws IOException {
         assertThat(pages("", "docs"))
                 .filteredOn(page -> DATE.matcher(SourceTree.read(page)).find())
                 .isEmpty();

@@ -36,7 +36,7 @@ final class PackageCyclesTest {
     }
 
     @Test
-    void a_circle_is_found_without_what_leads_to_it_and_away_from_it() {
+    void only_the_imports_inside_a_cycle_are_reported() {
         var sources = List.of(
                 source("a", "A", "b.B"),
                 source("b", "B", "c.C"),

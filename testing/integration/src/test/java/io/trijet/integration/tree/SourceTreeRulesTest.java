@@ -106,7 +106,7 @@ final class SourceTreeRulesTest {
             Pattern.compile("@(?:Test|ParameterizedTest|RepeatedTest)[^{]*?void (\\w+)\\(", Pattern.DOTALL);
 
     @Test
-    void only_the_edge_touches_clock_threads_files_and_sockets() {
+    void only_edge_modules_use_real_clocks_threads_files_and_sockets() {
         assertNone(
                 SourceTree.main(),
                 source -> !EDGE.contains(source.module())
@@ -147,7 +147,7 @@ final class SourceTreeRulesTest {
     }
 
     @Test
-    void no_bytes_become_code_objects_or_commands() {
+    void no_source_loads_classes_from_data_or_starts_processes_outside_the_allow_list() {
         assertNone(
                 SourceTree.main(),
                 source -> !CALLS_OTHER_PRODUCTS.contains(
@@ -198,7 +198,7 @@ final class SourceTreeRulesTest {
     }
 
     @Test
-    void every_package_has_a_front_door() {
+    void every_package_has_a_package_info_file() {
         List<String> without = everything().stream()
                 .map(source -> SourceTree.root().resolve(source.path()).getParent())
                 .distinct()
@@ -218,7 +218,7 @@ final class SourceTreeRulesTest {
     }
 
     @Test
-    void names_say_what_a_thing_is() {
+    void class_names_avoid_vague_words_like_manager_and_helper() {
         assertNone(
                 SourceTree.main(),
                 source -> BAD_NAME.matcher("/" + source.path()).find(),
@@ -247,7 +247,7 @@ final class SourceTreeRulesTest {
     }
 
     @Test
-    void tests_are_sentences() {
+    void test_names_contain_underscores() {
         List<String> bad = new ArrayList<>();
         for (Source source : SourceTree.tests()) {
             var matcher = TEST_METHOD.matcher(source.text());
@@ -270,7 +270,7 @@ final class SourceTreeRulesTest {
     }
 
     @Test
-    void every_module_is_on_the_map() {
+    void every_module_is_listed_in_the_architecture_page() {
         String map = SourceTree.read(SourceTree.root().resolve("ARCHITECTURE.md"));
         assertThat(SourceTree.modules()).allSatisfy(module -> assertThat(map).contains("`" + module + "`"));
     }

@@ -124,7 +124,7 @@ final class ChecksTest {
     }
 
     @Test
-    void an_end_that_retreats_is_found_unless_the_questions_overlap() {
+    void a_max_offset_that_goes_back_is_a_violation_unless_the_queries_overlap() {
         maxOffset(10, 5);
         history.add(new ClientCall.MaxOffset(new Span(9, 12), "c", "n1", QUEUE, 4));
         assertThat(violations()).isEmpty();
@@ -133,7 +133,7 @@ final class ChecksTest {
     }
 
     @Test
-    void progress_that_retreats_is_found_where_only_an_elected_leader_reports_it() {
+    void a_committed_offset_that_goes_back_is_a_violation_only_with_elected_leaders() {
         progress(10, "n0", 5);
         progress(20, "n1", 5);
         assertThat(Checks.run(evidence(Guarantee.ELECTED))).isEmpty();
@@ -159,7 +159,7 @@ final class ChecksTest {
     }
 
     @Test
-    void what_retention_deleted_is_not_lost_but_what_lies_above_the_start_is() {
+    void a_missing_message_is_a_violation_only_above_the_log_start() {
         for (int i = 0; i < 4; i++) sent(i, "m" + i, 1, SendOutcome.OK, i);
         pulled(9, 0, message(0, "m0"), message(1, "m1"), message(2, "m2"), message(3, "m3"));
         for (int i = 2; i < 4; i++) both(i, "m" + i);
@@ -209,7 +209,7 @@ final class ChecksTest {
     }
 
     @Test
-    void a_consumer_may_pass_over_what_was_deleted_if_it_was_asked_to() {
+    void a_consumer_may_skip_deleted_messages_only_if_the_broker_moved_it() {
         for (int i = 0; i < 4; i++) sent(i, "m" + i, 1, SendOutcome.OK, i);
         for (int i = 2; i < 4; i++) both(i, "m" + i);
         bothBeginAt(2 * SIZE, 4 * SIZE);
@@ -227,7 +227,7 @@ final class ChecksTest {
     }
 
     @Test
-    void a_topic_that_lost_what_would_fit_or_has_too_much_is_found() {
+    void a_topic_that_is_too_far_below_or_above_its_size_limit_is_a_violation() {
         allowance = new Allowance(2 * SIZE, Long.MAX_VALUE, Long.MAX_VALUE, 32 << 10);
         for (int i = 0; i < 3; i++) sent(i, "m" + i, 1, SendOutcome.OK, i);
         both(2, "m2");

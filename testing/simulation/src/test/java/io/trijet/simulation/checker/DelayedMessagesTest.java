@@ -30,14 +30,14 @@ final class DelayedMessagesTest {
     }
 
     @Test
-    void a_message_that_comes_once_and_in_time_is_right() {
+    void a_message_delivered_once_and_on_time_is_no_violation() {
         waits();
         ends(200, 5_000);
         assertThat(violations()).isEmpty();
     }
 
     @Test
-    void one_that_comes_twice_is_noticed() {
+    void a_message_delivered_twice_is_a_violation() {
         waits();
         ends(200, 5_000);
         ends(300, 5_000);
@@ -45,14 +45,14 @@ final class DelayedMessagesTest {
     }
 
     @Test
-    void one_that_comes_early_is_noticed() {
+    void a_message_delivered_early_is_a_violation() {
         waits();
         ends(200, 3_999);
         assertThat(violations()).singleElement().asString().contains("1001 ms early");
     }
 
     @Test
-    void one_that_comes_in_time_by_a_wrong_clock_is_noticed() {
+    void a_message_that_is_on_time_only_by_a_wrong_clock_is_a_violation() {
         rightMillis = 7_001;
         waits();
         ends(200, 5_000);
@@ -97,13 +97,13 @@ final class DelayedMessagesTest {
     }
 
     @Test
-    void one_that_never_comes_is_noticed() {
+    void a_message_that_is_never_delivered_is_a_violation() {
         waits();
         assertThat(violations()).hasSize(2).anyMatch(what -> what.contains("was never delivered"));
     }
 
     @Test
-    void an_acknowledged_one_that_is_nowhere_is_noticed() {
+    void an_acknowledged_message_that_is_not_stored_is_a_violation() {
         assertThat(violations()).singleElement().asString().contains("was acknowledged");
     }
 }

@@ -56,7 +56,7 @@ final class PoppedMessagesTest {
     }
 
     @Test
-    void one_that_comes_again_until_it_is_acknowledged_is_right() {
+    void redelivery_until_the_acknowledgement_is_no_violation() {
         popped(0, 1);
         popped(INVISIBLE, 2);
         acknowledged(INVISIBLE + 20, "g", SendOutcome.OK);
@@ -64,7 +64,7 @@ final class PoppedMessagesTest {
     }
 
     @Test
-    void one_that_comes_after_it_was_acknowledged_is_noticed() {
+    void a_delivery_after_the_acknowledgement_is_a_violation() {
         popped(0, 1);
         acknowledged(20, "g", SendOutcome.OK);
         popped(INVISIBLE, 2);
@@ -72,7 +72,7 @@ final class PoppedMessagesTest {
     }
 
     @Test
-    void one_that_two_consumers_have_at_once_is_noticed() {
+    void a_redelivery_within_the_invisible_time_is_a_violation() {
         popped(0, 1);
         popped(INVISIBLE - 200, 2);
         acknowledged(INVISIBLE, "g", SendOutcome.OK);
@@ -80,7 +80,7 @@ final class PoppedMessagesTest {
     }
 
     @Test
-    void a_changed_time_counts_from_then_if_the_consumer_was_notified() {
+    void a_confirmed_change_of_the_invisible_time_counts_from_the_change() {
         popped(0, 1);
         postponed(500, INVISIBLE, SendOutcome.OK);
         popped(INVISIBLE, 2);
@@ -107,7 +107,7 @@ final class PoppedMessagesTest {
     }
 
     @Test
-    void one_that_is_forgotten_is_noticed_whatever_other_groups_did() {
+    void an_unacknowledged_message_that_is_not_redelivered_is_a_violation_despite_other_groups() {
         popped(0, 1);
         acknowledged(20, "other", SendOutcome.OK);
         acknowledged(20, "g", SendOutcome.FAIL);
@@ -137,7 +137,7 @@ final class PoppedMessagesTest {
     }
 
     @Test
-    void a_filtering_group_is_owed_what_matches_again_after_a_reset_and_nothing_else() {
+    void a_filtering_group_is_owed_only_matching_messages_and_owed_them_again_after_a_reset() {
         popped(0, 1);
         var found = new ArrayList<String>();
         var matching = new FilteredPops(history, "g", _ -> true);

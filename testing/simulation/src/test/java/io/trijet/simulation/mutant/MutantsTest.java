@@ -32,7 +32,7 @@ final class MutantsTest {
 
     @ParameterizedTest
     @MethodSource("patches")
-    void a_patch_applies_and_says_who_must_notice_it(MutantPatch patch) throws IOException {
+    void every_patch_applies_and_names_the_check_that_must_catch_it(MutantPatch patch) throws IOException {
         assertThat(patch.head("Mutant")).isPresent();
         var by = patch.caughtBy();
         assertThat(String.join(" ", by)).matches("sim( --.+)?|test [a-z]+ [a-zA-Z.]+(#\\w+)?");
