@@ -171,8 +171,7 @@ public final class Job {
     /// at the end of a wait that has begun before, so that one load is in progress at most.
     ///
     /// This suits an event that must take effect in its own task and order, such as a member's message. The step
-    then
-    /// handles the latest such event again.
+    /// then handles the latest such event again.
     public <T, E extends Exception> Optional<T> readOrLoad(CachedReads.Read<T, E> read) throws E {
         try {
             return Optional.of(CachedReads.attempt(read));
