@@ -52,7 +52,8 @@ final class RecoveryExplorerTest {
             int elections,
             int changes,
             String reached) {
-        no_order_of_events_violates_a_recovery_invariant(members, needsTwoZones, recoveries, appends, elections, changes, reached);
+        no_order_of_events_violates_a_recovery_invariant(
+                members, needsTwoZones, recoveries, appends, elections, changes, reached);
     }
 
     /// Returns what was met. States are replayed, since a core is not copied.

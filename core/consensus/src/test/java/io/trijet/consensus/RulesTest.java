@@ -41,7 +41,8 @@ final class RulesTest {
         "5, '', 2:10, 4, 2:10, false",
         "5, '', 2:10, 6, 2:10, false"
     })
-    void a_vote_is_granted_according_to_term_previous_vote_and_log(long term, String votedFor, String mine, long asked, String theirs, boolean expected) {
+    void a_vote_is_granted_according_to_term_previous_vote_and_log(
+            long term, String votedFor, String mine, long asked, String theirs, boolean expected) {
         var vote = votedFor.isEmpty() ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(votedFor));
         var ask = new RaftMessage.AskVote(asked, log(theirs), false);
         assertThat(VoteRule.grants(new HardState(term, vote), log(mine), 1, ask))
@@ -56,7 +57,8 @@ final class RulesTest {
         "5, 2:10, 5, 2:10, false",
         "5, 2:10, 4, 9:99, false"
     })
-    void a_pre_vote_is_granted_according_to_term_and_log(long term, String mine, long asked, String theirs, boolean expected) {
+    void a_pre_vote_is_granted_according_to_term_and_log(
+            long term, String mine, long asked, String theirs, boolean expected) {
         var ask = new RaftMessage.AskPreVote(asked, log(theirs), true);
         assertThat(VoteRule.wouldGrant(term, log(mine), ask)).isEqualTo(expected);
     }
@@ -89,7 +91,8 @@ final class RulesTest {
         "9 7 5 3 1,   11100, 5",
         "9 9 9 0 0 0 0 0 0, 111111111, 0"
     })
-    void the_quorum_position_is_the_highest_that_a_majority_has_reached(String values, String counting, String expected) {
+    void the_quorum_position_is_the_highest_that_a_majority_has_reached(
+            String values, String counting, String expected) {
         long[] positions = LongStream.of(Arrays.stream(values.split(" ", -1))
                         .mapToLong(Long::parseLong)
                         .toArray())

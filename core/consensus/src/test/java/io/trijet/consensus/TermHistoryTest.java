@@ -30,7 +30,8 @@ final class TermHistoryTest {
         "0/100 1@0 2@20,   50/90 4@50,       none",
         "40/100 1@40,      0/0,              none"
     })
-    void the_common_prefix_of_two_term_histories_is_the_same_in_both_directions(String left, String right, String expected) {
+    void the_common_prefix_of_two_term_histories_is_the_same_in_both_directions(
+            String left, String right, String expected) {
         assertThat(common(history(left), history(right))).isEqualTo(expected);
         assertThat(common(history(right), history(left))).isEqualTo(expected);
     }

@@ -18,9 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// ```
 ///
 /// Within an attempt, opening or reading a file that is not in the page cache aborts the attempt, and the `Job` loads
-/// it. The I/O threads only
-/// fill the page cache; the lane repeats the read itself, so it cannot race with a truncation or a deletion. Outside an
-/// attempt a cold read blocks, which the simulator reports as a fault.
+/// it. The I/O threads only fill the page cache; the lane repeats the read itself, so it cannot race with a
+/// truncation or a deletion. Outside an attempt a cold read blocks, which the simulator reports as a fault.
 public final class CachedReads {
     private static final ScopedValue<Mode> MODE = ScopedValue.newInstance();
     private static final ScopedValue.Carrier ABORTING = ScopedValue.where(MODE, Mode.ABORT);

@@ -15,7 +15,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class AsyncForksTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void a_slave_detects_that_its_master_was_rolled_back_and_a_fork_is_recorded(boolean isRolledBack) throws IOException {
+    void a_slave_detects_that_its_master_was_rolled_back_and_a_fork_is_recorded(boolean isRolledBack)
+            throws IOException {
         var cluster = ReplicatedShard.running(1, ReplicationMode.ASYNC, 2);
         var master = cluster.member(0);
         var copy = DiskSnapshot.of(master.disk());

@@ -40,7 +40,8 @@ final class RulesTest {
         "3072, 2049, true,  2048, false",
         "2049, 2049, false, 0,    true"
     })
-    void a_request_to_open_a_term_is_granted_according_to_the_promise_rule(long known, long term, boolean byOperator, long from, boolean expected) {
+    void a_request_to_open_a_term_is_granted_according_to_the_promise_rule(
+            long known, long term, boolean byOperator, long from, boolean expected) {
         assertThat(PromiseRule.grants(known, new MemberMessage.OpenTerm(term, byOperator, from)))
                 .isEqualTo(expected);
     }

@@ -70,8 +70,7 @@ final class DamagedKeptEntriesTest {
 
     @ParameterizedTest
     @CsvSource({"5, 5", "12, 12", "16, 12", "20, 12", "21, 21"})
-    void a_topic_start_among_damaged_entries_skips_no_offsets(int startOffset, long minOffset)
-            throws IOException {
+    void a_topic_start_among_damaged_entries_skips_no_offsets(int startOffset, long minOffset) throws IOException {
         long start = test.queues.get(QUEUE, startOffset).orElseThrow().record();
         rotEntries(12, 20);
         test.fixture.on(() -> test.queues.starts().topicBegins("audit", start, test.queues.position()));

@@ -45,8 +45,7 @@ final class KeptDeletionTest {
 
     @ParameterizedTest(name = "segments {0} to {1}")
     @CsvSource({"0, 1", "1, 2", "2, 4"})
-    void a_kept_file_stays_while_it_has_live_messages_that_no_newer_file_covers(int from, int to)
-            throws IOException {
+    void a_kept_file_stays_while_it_has_live_messages_that_no_newer_file_covers(int from, int to) throws IOException {
         var other = written();
         other.fixture.on(
                 () -> other.queues.starts().topicBegins("audit", (long) from * SEGMENT_BYTES, other.queues.position()));

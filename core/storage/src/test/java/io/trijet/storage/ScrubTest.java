@@ -358,8 +358,7 @@ final class ScrubTest {
     /// Found by the simulator: the others have deleted the first part of the range, and here the record that
     /// they begin with is part of it.
     @Test
-    void a_corrupt_range_across_a_new_log_start_is_repaired_from_that_start()
-            throws IOException {
+    void a_corrupt_range_across_a_new_log_start_is_repaired_from_that_start() throws IOException {
         long start = LogFixture.SEGMENT_BYTES;
         var first = new LogPoint[1];
         fixture.on(() -> first[0] = log.pointAt(start));

@@ -139,7 +139,8 @@ class RocketFilesTest {
     }
 
     @Test
-    void a_converted_file_listens_on_all_interfaces_and_advertises_the_broker_ip(@TempDir Path directory) throws Exception {
+    void a_converted_file_listens_on_all_interfaces_and_advertises_the_broker_ip(@TempDir Path directory)
+            throws Exception {
         var file = converted("brokerIP1 = 10.0.0.1\nlistenPort = 10921\n");
         var values = ServerConfig.of(loaded(file, directory), "c");
         assertThat(values.listening().broker()).hasToString("0.0.0.0:10921");

@@ -18,8 +18,8 @@ class NativeTransportTest {
 
     /// A file system mounted `noexec`, as hardened machines mount /tmp. Needs root.
     @Test
-    void the_data_directory_is_used_if_the_temporary_directory_is_mounted_noexec(@TempDir Path temporary, @TempDir Path data)
-            throws Exception {
+    void the_data_directory_is_used_if_the_temporary_directory_is_mounted_noexec(
+            @TempDir Path temporary, @TempDir Path data) throws Exception {
         run("mount", "-t", "tmpfs", "-o", "noexec,size=1m", "none", temporary.toString());
         try {
             assertThat(NativeTransport.directory(temporary, data)).contains(data);

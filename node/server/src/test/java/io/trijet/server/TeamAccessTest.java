@@ -204,7 +204,8 @@ final class TeamAccessTest {
             nobody | /v1/console/reset | {'consumer':'g','queues':[{'topic':'%DLQ%h','group':'broker-a','queue':0,'to':0}]}
             nobody | /v1/console/quota | {'who':'group:g','limits':{'out':'1/s'}}
             """)
-    void each_route_serves_exactly_the_permitted_users(String served, String path, @Nullable String body) throws Exception {
+    void each_route_serves_exactly_the_permitted_users(String served, String path, @Nullable String body)
+            throws Exception {
         UnaryOperator<String> withIds = text -> text.replace("LETTER_G", letters.getOrDefault("g", ""))
                 .replace("LETTER_H", letters.getOrDefault("h", ""))
                 .replace("MESSAGE", message);

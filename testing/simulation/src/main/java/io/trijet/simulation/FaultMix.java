@@ -14,8 +14,8 @@ import java.util.Set;
 /// the kinds that cannot be combined.
 ///
 /// Most general runs of the default mix are *swarm* runs: they have only a few kinds of faults, which strike more
-/// often.
-/// With all kinds at once, a cluster is seldom healthy enough for the slower ones, and one fault hides another.
+/// often. With all kinds at once, a cluster is seldom healthy enough for the slower ones, and one fault hides
+/// another.
 final class FaultMix {
     private static final int USUAL_PERCENT = 67;
 

@@ -46,8 +46,7 @@ record GreedyEpisode(Obstacle obstacle, boolean isAtLeader, int quota, Arrival a
     record Suspicion(GreedyEpisode episode, String what) {}
 
     /// Draws an episode with one kind of request and no obstacle. Nothing large is charged meanwhile, so the census
-    /// sees
-    /// even a small leak per request.
+    /// sees even a small leak per request.
     static GreedyEpisode ordinary(RandomGenerator chance) {
         return new GreedyEpisode(
                 Obstacle.NONE,

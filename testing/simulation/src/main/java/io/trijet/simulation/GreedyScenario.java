@@ -15,8 +15,7 @@ import java.util.Optional;
 /// census compares the growth of each heap with the growth of its budget.
 ///
 /// Buffers and tables grow once and then stay, so growth is a violation only if it recurs whenever the same requests
-/// are
-/// repeated.
+/// are repeated.
 final class GreedyScenario {
     private static final String COUNTED = "what a node retains for clients is in its budget";
     private static final String STEADY = "a node's heap does not grow while its clients only stay connected";
@@ -84,9 +83,8 @@ final class GreedyScenario {
                 .orElse(found);
     }
 
-    /// Lets a push consumer hold many messages while the followers' disks are full. Its node renews them by itself, so
-    /// a queue of such
-    /// work could grow without any request that the budget might reject.
+    /// Lets a push consumer hold many messages while the followers' disks are full. Its node renews them by itself,
+    /// so a queue of such work could grow without any request that the budget might reject.
     private void hoard(GreedySite site) {
         var crowd = site.newCrowd(stage.chance.nextInt(4) > 0, 0);
         site.publish(crowd, HOARDING_RECEIVES * HOARDING_BATCH);

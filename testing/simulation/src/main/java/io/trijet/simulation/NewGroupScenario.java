@@ -19,9 +19,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// The scenario of `Fault.NEW_GROUPS`: on the cluster of an `EverydayScenario`, groups with every start policy
-/// subscribe
-/// to topics at the same moment, have a `FirstRun`, and are restarted. A leader may change at that moment. Each group
-/// must start where its policy says, and skip nothing. See decision 133.
+/// subscribe to topics at the same moment, have a `FirstRun`, and are restarted. A leader may change at that moment.
+/// Each group must start where its policy says, and skip nothing. See decision 133.
 final class NewGroupScenario {
     private static final List<FirstRun> RUNS = List.of(FirstRun.values());
     private static final long CONSUMED_WITHIN_NANOS = 60 * RunPlan.SECOND;

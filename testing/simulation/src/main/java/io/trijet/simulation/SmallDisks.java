@@ -36,9 +36,8 @@ final class SmallDisks {
     private static final long LARGE_BYTES = 8 * SMALL_BYTES;
     private static final long RETAINED_BYTES = 128 << 10;
 
-    /// Lower thresholds than the default ones. On a real disk, the last 5 % hold a second of sends, and the 2 MiB that
-    /// a
-    /// node reserves for its own files and for due messages. These disks need 75 % for that.
+    /// Lower thresholds than the default ones. On a real disk, the last 5 % hold a second of sends, and the 2 MiB
+    /// that a node reserves for its own files and for due messages. These disks need 75 % for that.
     private static final int EARLY_PERCENT = 20, REJECT_PERCENT = 25;
 
     private SmallDisks() {}

@@ -92,8 +92,8 @@ final class PlanCheckTest {
         users: { root: { super: no } }                 | 1:10 | no enabled super user
         roles: { 'a,b': { policies: { 'Topic:a': { allow: Pub } } } } | 1:10 | printable ASCII
         """)
-    void an_entry_that_the_cluster_would_reject_is_reported_with_its_file_position(String text, String place, String reason)
-            throws Exception {
+    void an_entry_that_the_cluster_would_reject_is_reported_with_its_file_position(
+            String text, String place, String reason) throws Exception {
         assertRejected(text, place, reason);
     }
 

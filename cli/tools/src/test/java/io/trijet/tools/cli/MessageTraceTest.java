@@ -57,7 +57,8 @@ final class MessageTraceTest {
         "0, 500, 500, not there yet",
         "501, 600, 600, no longer in its log"
     })
-    void a_replicas_message_state_follows_from_its_log_positions(long start, long persistedEnd, long end, String state) {
+    void a_replicas_message_state_follows_from_its_log_positions(
+            long start, long persistedEnd, long end, String state) {
         var own = account("follower", start, persistedEnd, end, 0);
         var leader = account("leader", 0, 600, 600, 600);
         assertThat(copy("n1", Optional.of(own), leader)).isEqualTo(new Copy("n1", "follower", state));

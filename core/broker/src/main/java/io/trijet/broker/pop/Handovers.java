@@ -29,8 +29,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Follows popped messages on their way to the consumer, so that those which reach nobody come back as the same
-/// attempt.
-/// Owned by the shard's lane.
+/// attempt. Owned by the shard's lane.
 ///
 /// If a response is known to be lost, its messages are taken back at once. If nobody knows, because a node has died or
 /// is cut off, an offer lapses for lack of its confirmation. See decision 130.

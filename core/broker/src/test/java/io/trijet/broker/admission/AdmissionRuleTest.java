@@ -62,8 +62,7 @@ final class AdmissionRuleTest {
         "1*50 2*5,           open, 2",
         "t*10,               shut, 1"
     })
-    void admission_is_withdrawn_and_restored_only_after_their_delays(
-            String looks, String expected, int expectedMoves) {
+    void admission_is_withdrawn_and_restored_only_after_their_delays(String looks, String expected, int expectedMoves) {
         var state = State.AT_START;
         int moves = 0;
         for (var look : looks.split(" ", -1)) {

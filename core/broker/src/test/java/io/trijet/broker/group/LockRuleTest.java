@@ -19,7 +19,8 @@ final class LockRuleTest {
         "40000, false, 50000, 72000",
         "0, true, 0, 60000",
     })
-    void lock_expiry_depends_on_the_owners_absence_and_the_start_of_leadership(long absentMillis, boolean mayOverrun, long ledFromMillis, long expiryMillis) {
+    void lock_expiry_depends_on_the_owners_absence_and_the_start_of_leadership(
+            long absentMillis, boolean mayOverrun, long ledFromMillis, long expiryMillis) {
         assertThat(LockRule.expiryMillis(new LockAge(0, absentMillis), mayOverrun, ledFromMillis))
                 .isEqualTo(expiryMillis);
     }

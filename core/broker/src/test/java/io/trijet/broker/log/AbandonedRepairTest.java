@@ -64,7 +64,8 @@ final class AbandonedRepairTest {
 
     @ParameterizedTest
     @CsvSource({"%RETRY%g, false", "%RETRY%g, true", "kept, false", "kept, true"})
-    void a_replica_that_abandons_a_repair_gets_kept_messages_and_votes_while_the_leader_is_dead(String topic, boolean knowsRetention) {
+    void a_replica_that_abandons_a_repair_gets_kept_messages_and_votes_while_the_leader_is_dead(
+            String topic, boolean knowsRetention) {
         world.createTopic("kept", 1);
         if (knowsRetention) world.createTopic("kept", 1, "+reserve.time=720");
         var followers = IntStream.range(0, 3)

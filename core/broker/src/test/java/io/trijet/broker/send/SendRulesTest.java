@@ -155,7 +155,8 @@ class SendRulesTest {
         "TIMER_DELAY_MS, 2, 0, 1002",
         "TIMER_DELIVER_MS, 2000, 0, 2000"
     })
-    void a_delayed_message_gets_its_schedule_and_a_delayed_batch_is_rejected(String name, String value, int level, long due) {
+    void a_delayed_message_gets_its_schedule_and_a_delayed_batch_is_rejected(
+            String name, String value, int level, long due) {
         properties = MessageProperties.of(Map.of(name, value));
         assertThat(decide())
                 .isEqualTo(new Decision.Accept(

@@ -39,7 +39,8 @@ class LeaderShareTest {
         "1, 000,       -1",
         "5, 01114,      3"
     })
-    void an_overloaded_node_transfers_the_last_shard_that_has_another_preferred_leader(int nodes, String leaders, int goes) {
+    void an_overloaded_node_transfers_the_last_shard_that_has_another_preferred_leader(
+            int nodes, String leaders, int goes) {
         var config = config(nodes, leaders.length());
         var leads = new ShardLeaders(0);
         for (int i = 0; i < leaders.length(); i++) {

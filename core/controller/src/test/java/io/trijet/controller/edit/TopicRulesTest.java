@@ -25,7 +25,8 @@ class TopicRulesTest {
         "a topic,   4,   6, may contain only",
         "T,         4,   16, not a sum",
     })
-    void a_topic_with_an_invalid_name_queue_count_or_permission_is_rejected(String name, int queues, int permission, String fault) {
+    void a_topic_with_an_invalid_name_queue_count_or_permission_is_rejected(
+            String name, int queues, int permission, String fault) {
         var found = TopicRules.validate(TopicConfig.of(name, queues, permission), false, 100, Limits.DEFAULT);
 
         if (fault.isEmpty()) assertThat(found).isEmpty();

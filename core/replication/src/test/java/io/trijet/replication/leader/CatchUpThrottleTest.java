@@ -30,7 +30,8 @@ final class CatchUpThrottleTest {
 
     @ParameterizedTest
     @CsvSource({"32, 1, 32", "32, 40, 80", "0, 40, 1000"})
-    void catch_up_runs_at_its_limit_or_at_twice_the_write_rate_if_that_is_higher(long limit, long newMib, long expected) {
+    void catch_up_runs_at_its_limit_or_at_twice_the_write_rate_if_that_is_higher(
+            long limit, long newMib, long expected) {
         assertThat(speed(limit * MIB, newMib * MIB) / MIB).isCloseTo(expected, within(expected / 10 + 2));
     }
 

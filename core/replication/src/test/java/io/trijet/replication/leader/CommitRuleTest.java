@@ -24,13 +24,15 @@ final class CommitRuleTest {
         "100, '0 100', 100",
         "100, '120 130', 100"
     })
-    void with_one_required_replica_the_safe_end_is_limited_by_the_leader_and_the_furthest_follower(long local, String replicas, long expected) {
+    void with_one_required_replica_the_safe_end_is_limited_by_the_leader_and_the_furthest_follower(
+            long local, String replicas, long expected) {
         assertThat(safeEnd(new CommitRule.Copied(1), local, replicas)).isEqualTo(expected);
     }
 
     @ParameterizedTest(name = "local {0}, replicas {1}: {2}")
     @CsvSource({"100, '40', 0", "100, '40 60', 40", "100, '40 60 50', 50", "100, '200 200', 100"})
-    void with_two_required_replicas_the_safe_end_is_limited_by_the_second_furthest_follower(long local, String replicas, long expected) {
+    void with_two_required_replicas_the_safe_end_is_limited_by_the_second_furthest_follower(
+            long local, String replicas, long expected) {
         assertThat(safeEnd(new CommitRule.Copied(2), local, replicas)).isEqualTo(expected);
     }
 

@@ -148,8 +148,7 @@ public final class RangeRepairTest {
 
     /// Found by the simulator: the range reaches into a tail that nobody else ever had.
     @Test
-    void damage_around_the_divergence_point_stops_the_member_and_is_refetched_at_the_next_start()
-            throws IOException {
+    void damage_around_the_divergence_point_stops_the_member_and_is_refetched_at_the_next_start() throws IOException {
         var cluster = filled(26, ReplicationMode.SYNC, 2);
         var former = cluster.member(0);
         cluster.network.cut(former.id(), cluster.member(1).id());

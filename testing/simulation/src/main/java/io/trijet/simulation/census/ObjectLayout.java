@@ -38,8 +38,7 @@ record ObjectLayout(
             "SimulatedMedium$Pending");
 
     /// The buffers that grow to the largest size ever needed and are then reused. They are left out, because their
-    /// growth
-    /// looks like a leak until it has been repeated.
+    /// growth looks like a leak until it has been repeated.
     private static final Set<String> REUSED =
             Set.of("ByteSink.bytes", "ByteSink.view", "MessageCursor.trailer", "PendingAppends.deadlines");
 
