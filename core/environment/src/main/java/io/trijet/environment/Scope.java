@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.environment;
 
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// A lane with a lifetime: once the scope is closed, no task that was given to it runs, whether it was posted,
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// Each shard has a scope, and each term in which it leads has a child of that. A component that runs in a scope
 /// therefore needs no stop flag, and cannot outlive it. It releases what it holds in `whenClosed`.
 ///
-/// Owned by its lane. `post`, `offer` and `isOpen` are thread-safe.
+/// Owned by its lane. `post`, `offer`, `deliver` and `isOpen` are thread-safe.
 public final class Scope implements Lane {
     private final Lane lane;
     /// The head of a ring of the timers, children and listeners that `close` must end, oldest first.
@@ -40,6 +41,12 @@ public final class Scope implements Lane {
 
     public boolean isOpen() {
         return !isClosed;
+    }
+
+    /// Has `delivery` pass `task` to the underlying lane, for a network that runs a task at once where it can. The
+    /// task is still dropped if the scope has closed.
+    public void deliver(Runnable task, BiConsumer<Lane, Runnable> delivery) {
+        delivery.accept(lane, whileOpen(task));
     }
 
     /// Runs `cleanup` when the scope closes, or now if it has. Cancelling the result withdraws it.

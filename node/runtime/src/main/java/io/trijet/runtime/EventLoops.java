@@ -18,6 +18,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Lane;
 import io.trijet.environment.Meter;
+import io.trijet.environment.Scope;
 import io.trijet.runtime.EventLoopLane.LoopAndPassEnd;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -96,7 +97,8 @@ public final class EventLoops implements AutoCloseable {
     /// Runs the task on the given lane (single-threaded executor): immediately if the caller is already on its
     /// thread, and otherwise by queuing it.
     static void deliver(Lane lane, Runnable task) {
-        if (lane instanceof EventLoopLane here && here.isCurrent()) here.enter(task);
+        if (lane instanceof Scope scope) scope.deliver(task, EventLoops::deliver);
+        else if (lane instanceof EventLoopLane here && here.isCurrent()) here.enter(task);
         else lane.post(task);
     }
 

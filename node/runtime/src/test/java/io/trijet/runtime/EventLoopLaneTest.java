@@ -7,6 +7,7 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.ReferenceCountUtil;
+import io.trijet.environment.Scope;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -78,6 +79,20 @@ class EventLoopLaneTest {
         assertThat(next(LIMIT)).containsOnly("offered");
         assertThat(lane.offer(() -> events.add("room again"))).isTrue();
         assertThat(next(1)).containsExactly("room again");
+    }
+
+    /// A member's message is valid only during its delivery, because the network then reuses the buffer.
+    @Test
+    void a_scope_gets_a_delivery_on_its_own_thread_at_once_until_it_closes() throws Exception {
+        var scope = Scope.on(Scope.on(lane));
+        lane.post(() -> {
+            EventLoops.deliver(scope, () -> events.add("delivered"));
+            events.add("buffer reused");
+            scope.close();
+            EventLoops.deliver(scope, () -> events.add("delivered after the close"));
+            lane.post(() -> events.add("end"));
+        });
+        assertThat(next(3)).containsExactly("delivered", "buffer reused", "end");
     }
 
     private static void awaitQuietly(CountDownLatch latch) {
