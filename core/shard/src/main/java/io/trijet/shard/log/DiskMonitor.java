@@ -32,6 +32,7 @@ public final class DiskMonitor {
     private LongUnaryOperator reclaimableBelow = _ -> 0;
     private Retention.Fullness fullness = Retention.Fullness.ROOMY;
     private boolean hasRoom = true;
+    private boolean isYielding;
     /// The rejection of sends because of the followers' disks; empty if enough of them have space.
     private Optional<Response> followersRejection = Optional.empty();
 
@@ -165,10 +166,24 @@ public final class DiskMonitor {
         sources.appender().space().measured(!hasRoom);
         followersRejection =
                 sources.appender().isOpen() ? cluster.disks().followersRejection(sources.voters()) : Optional.empty();
+        updateYielding();
         if (before == fullness) return;
         logger.warn("disk={} was={} used={} node={}", fullness, before, usedFraction, config.self());
         if (isFull()) logger.warn("sends are rejected: {}", diskIsFull().remark());
-        detector.yieldWhile(context.name(), isFull() ? Optional.of("its disk is full") : Optional.empty());
+    }
+
+    /// Gives up leadership while any message could be rejected. With a large reserve or a high threshold, that
+    /// happens before the disk counts as full.
+    private void updateYielding() {
+        boolean wasYielding = isYielding;
+        long recordBytes = config.settings().storage().maxRecordBytes();
+        try {
+            isYielding = isFull() || !context.environment().disk().hasRoom(DiskPurpose.MESSAGE, recordBytes);
+        } catch (IOException e) {
+            throw unmeasurable(e);
+        }
+        if (isYielding != wasYielding)
+            detector.yieldWhile(context.name(), isYielding ? Optional.of("its disk is full") : Optional.empty());
     }
 
     private void publish() {
