@@ -12,18 +12,26 @@ import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.ReplicationView;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The log has filled one follower's disk. The leader then deletes most of its log, and nothing more is written.
 /// Segments have a MiB, and hold three messages.
+@ParameterizedClass
+@EnumSource(names = {"RAFT", "SYNC", "ASYNC"})
 final class FullFollowerTest {
     private static final String BODY = "x".repeat(340_000);
     private static final long MIB = 1 << 20;
 
-    private final ConsumerWorld world =
-            ConsumerWorld.configured(ReplicationMode.RAFT, 3, SmallLog.keeping(Duration.ofDays(1), Long.MAX_VALUE));
-    private final ConsumerWorld.Node full = world.node(world.node(2).leads() ? 1 : 2);
+    private final ConsumerWorld world;
+    private final ConsumerWorld.Node full;
+
+    FullFollowerTest(ReplicationMode mode) {
+        world = ConsumerWorld.configured(mode, 3, SmallLog.keeping(Duration.ofDays(1), Long.MAX_VALUE));
+        full = world.node(world.node(2).leads() ? 1 : 2);
+    }
 
     private void fillFollower(int missedCount) {
         world.createTopic("T", 1);
