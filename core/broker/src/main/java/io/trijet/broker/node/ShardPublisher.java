@@ -23,7 +23,9 @@ final class ShardPublisher {
         var known = services.leadership();
         int number = context.number();
         long now = context.clock().nanos();
-        node.routes().leads().report(number, known.term(), known.leader(), known.isHere(), now);
+        // A leader without space still leads, and nothing reports it again when space returns.
+        boolean leadsHere = services.writing().appender().mayFreeSpace();
+        node.routes().leads().report(number, known.term(), known.leader(), leadsHere, now);
         known.leader().ifPresent(leader -> node.requests().forwarder().onNewLeader(number, leader));
     }
 
