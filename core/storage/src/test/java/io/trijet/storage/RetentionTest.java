@@ -83,9 +83,10 @@ final class RetentionTest {
     void invalid_retention_limits_are_rejected() {
         assertThatThrownBy(() -> new Limits(Duration.ZERO, 1, 85, 95)).hasMessageContaining("retention must");
         assertThatThrownBy(() -> new Limits(Duration.ofDays(1), 0, 85, 95)).hasMessageContaining("retention-size");
-        assertThatThrownBy(() -> new Limits(Duration.ofDays(1), 1, 0, 95)).hasMessageContaining("early deletion");
-        assertThatThrownBy(() -> new Limits(Duration.ofDays(1), 1, 85, 84)).hasMessageContaining("sends are rejected");
-        assertThatThrownBy(() -> new Limits(Duration.ofDays(1), 1, 85, 101)).hasMessageContaining("sends are rejected");
+        assertThatThrownBy(() -> new Limits(Duration.ofDays(1), 1, 0, 95)).hasMessageContaining("disk-delete-percent");
+        assertThatThrownBy(() -> new Limits(Duration.ofDays(1), 1, 85, 84)).hasMessageContaining("disk-reject-percent");
+        assertThatThrownBy(() -> new Limits(Duration.ofDays(1), 1, 85, 101))
+                .hasMessageContaining("disk-reject-percent");
         assertThat(new Limits(Duration.ofDays(1), 1, 100, 100).rejectPercent()).isEqualTo(100);
     }
 

@@ -91,7 +91,7 @@ class RocketFilesTest {
                 broker-port = 10911
                 # deleteWhen = 04: expired segments are deleted automatically within 10 s
                 retention = 120h
-                # diskMaxUsedSpaceRatio = 88: the oldest segments may be deleted early at 85 % disk usage, and sends are rejected at 95 %
+                # diskMaxUsedSpaceRatio = 88: the oldest segments may be deleted early at disk-delete-percent (85), and sends are rejected at disk-reject-percent (95)
                 data = /usr/local/rocketmq/store
                 # To do: storePathCommitLog = /usr/local/rocketmq/store/commitlog: a node stores all its data under storePathRootDir (data): remove this key
                 max-message = 65536

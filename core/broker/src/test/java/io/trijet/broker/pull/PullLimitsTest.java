@@ -263,7 +263,7 @@ final class PullLimitsTest {
             assertThat(bodies(consumer.answer(pull).orElseThrow())).hasSize(1);
     }
 
-    /// Each pull returns a few kilobytes, but verifies the whole batch.
+    /// Each pull returns a few kilobytes, but verifies the whole batch, which is just too small to be read in parts.
     @Test
     void long_polls_woken_by_a_large_batch_are_served_in_several_steps() {
         var pulls = IntStream.range(0, 20)
@@ -272,7 +272,7 @@ final class PullLimitsTest {
         world.settle();
         leader.machine.disk().readTakes(MILLI / 500);
         world.sendBatch(
-                "T", 0, IntStream.range(0, 1000).mapToObj(_ -> "x".repeat(500)).toArray(String[]::new));
+                "T", 0, IntStream.range(0, 750).mapToObj(_ -> "x".repeat(500)).toArray(String[]::new));
         world.world.runUntil(() -> consumer.answer(pulls[0]).isPresent(), SECOND);
         assertThat(consumer.answer(pulls[19])).isEmpty();
         world.settle();

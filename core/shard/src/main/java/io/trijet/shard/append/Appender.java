@@ -159,7 +159,7 @@ public final class Appender {
     /// `finishAppend`.
     public long beginAppend(RecordKind kind, int payloadBytes, Log.Payload payload, AppendListener waiter) {
         assert lane.isCurrent();
-        assert kind == RecordKind.LOG_START || kind == RecordKind.TOPIC_START ? mayFreeSpace() : isOpen()
+        assert (kind == RecordKind.LOG_START || kind == RecordKind.TOPIC_START) ? mayFreeSpace() : isOpen()
                 : "append while not the leader";
         unfinishedCount++;
         long end;

@@ -20,6 +20,7 @@ final class TunableSizesTest {
             // Clients, other nodes or stored files depend on these.
             "AckHandler.MAX_BATCH_MESSAGES",
             "BodyCompression.LZ4_BLOCK_LIMIT",
+            "DiskPurpose.BLOCK_BYTES",
             "KeptKeys.BLOCK",
             "QueueLocks.MAX_AT_ONCE",
             "RelayHops.MAX_QUEUED_BYTES",
