@@ -130,7 +130,7 @@ public final class ConsumerOffsets {
             else exchange.reject(ResponseCode.SYSTEM_BUSY, "leadership is changing on this node: retry shortly");
             return;
         }
-        if (!waiting.hasRoom(0)) {
+        if (!waiting.hasRoomToWait()) {
             exchange.reject(
                     ResponseCode.SYSTEM_BUSY,
                     "[OVERLOAD] too many requests are waiting for offsets to be committed; try again");

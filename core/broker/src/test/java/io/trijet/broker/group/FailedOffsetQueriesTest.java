@@ -16,6 +16,7 @@ import io.trijet.protocol.name.Language;
 import io.trijet.replication.ReplicationMode;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -55,6 +56,22 @@ final class FailedOffsetQueriesTest {
         for (var node : nodes) node.machine.disk().fsyncTakes(SECOND / 1000, SECOND / 1000);
         world.world.runFor(10 * SECOND);
         for (var node : nodes) assertThat(start(client, node)).contains(1L);
+    }
+
+    @Test
+    void a_message_that_exceeds_the_pending_bytes_delays_an_offset_query_but_does_not_fail_it() {
+        var small = ConsumerWorld.of(ReplicationMode.RAFT, 3, limits -> limits.with(Limit.MAX_UNACKNOWLEDGED_BYTES, 1));
+        small.createTopic("T", 1);
+        small.send("T", 0, "first");
+        var commit = Fields.builder().addAll(QUEUE).add("commitOffset", 1).build();
+        small.ask(small.leader(), small.connect(), RequestCode.UPDATE_CONSUMER_OFFSET, commit);
+        small.world.runFor(SECOND);
+        for (int node = 0; node < 3; node++) small.node(node).machine.disk().fsyncTakes(SECOND / 10, SECOND / 10);
+        small.postSend(small.leader(), small.connect(), "T", 0, "slow", "");
+
+        var response = small.ask(small.leader(), small.connect(), RequestCode.QUERY_CONSUMER_OFFSET, QUEUE);
+
+        assertThat(response.fields().get("offset")).isEqualTo("1");
     }
 
     private void consumeOneOfThree() {

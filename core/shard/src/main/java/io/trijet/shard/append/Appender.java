@@ -183,7 +183,7 @@ public final class Appender {
 
     /// Notifies `waiter` of the outcome of all records appended so far; immediately if they are already committed,
     /// or if no replica is connected to commit them. The caller must have checked `isLeading` and
-    /// `PendingAppends.hasRoom`.
+    /// `PendingAppends.hasRoomToWait`.
     public void whenSafe(AppendListener waiter) {
         assert lane.isCurrent();
         assert isLeading() : "nothing is reported while not the leader";

@@ -61,6 +61,11 @@ public final class PendingAppends {
         return count < maxCount && (count == 0 || bytes + size <= maxBytes) && !isBackedUp();
     }
 
+    /// Returns whether a request may wait for the pending records. It adds no bytes, so their size does not matter.
+    public boolean hasRoomToWait() {
+        return count < maxCount && !isBackedUp();
+    }
+
     /// Returns whether a small periodic record may be added. Such records may exceed the normal limit by a reserve,
     /// so that they do not starve on a leader that is always at that limit.
     public boolean hasReserve() {
