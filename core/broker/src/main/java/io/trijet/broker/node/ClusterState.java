@@ -21,9 +21,11 @@ public record ClusterState(
         ClusterRetention retention,
         StateMemory memory) {
     /// Returns true if this node has the cluster's current settings. A node that is starting, or was partitioned,
-    /// may have missed a change such as a longer retention.
+    /// may have missed a change such as a longer retention. One that has joined without a record of the first shard
+    /// does not even know whether the cluster's level allows settings.
     boolean knowsSettings() {
         // The order matters: another lane raises the level before it publishes the catalog.
-        return catalog.isKnown() && (level.current() < FeatureLevel.SETTINGS || catalog.isSurelyCurrent());
+        if (!catalog.isKnown() || !catalog.hasAnyRecord()) return false;
+        return level.current() < FeatureLevel.SETTINGS || catalog.isSurelyCurrent();
     }
 }
