@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
-import io.trijet.environment.MemoryShare;
 import io.trijet.environment.NodeId;
 import io.trijet.grpc.wire.Message;
 import io.trijet.grpc.wire.NotifyClientTerminationRequest;
@@ -112,20 +111,10 @@ final class GrpcDrill {
         consumers.forEach((fate, consumer) -> checkRedelivery(fate, consumer, began));
     }
 
-    /// Waits for the effect of a send to new queues. Returns false if a small heap has no room for them: about 150
-    /// queues and their kept files can fill it.
+    /// Waits for the effect of a send to new queues. Returns false if a small heap has no room for them.
     private boolean awaitFirstSend(String what, BooleanSupplier isDone) {
-        boolean mayBeFull = cluster.plan().faults().contains(Fault.SMALL_HEAPS);
-        long before = rejectedQueueCount();
-        demands.await(what, TIMEOUT_NANOS, () -> isDone.getAsBoolean() || (mayBeFull && rejectedQueueCount() > before));
+        demands.await(what, TIMEOUT_NANOS, MemoryPressure.orQueueRejected(cluster, isDone));
         return isDone.getAsBoolean();
-    }
-
-    private long rejectedQueueCount() {
-        return cluster.members().stream()
-                .filter(member -> member.machine().isUp())
-                .mapToLong(member -> member.machine().environment().memory().rejectionCount(MemoryShare.INDEXES))
-                .sum();
     }
 
     private void create() {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
+import io.trijet.environment.MemoryShare;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.PullSysFlag;
@@ -11,6 +12,7 @@ import io.trijet.simulation.checker.QueueId;
 import io.trijet.simulation.checker.SendOutcome;
 import io.trijet.world.World;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /// The clients of a run with `Fault.SMALL_HEAPS`: one stores key values until the replicated state is full, and another
@@ -43,6 +45,21 @@ final class MemoryPressure {
     /// the state that the others admitted.
     static long heapBytes(World world, NodeId node) {
         return world.random("heap of " + node).nextLong(MIN_HEAP_BYTES, 2 * MIN_HEAP_BYTES);
+    }
+
+    /// Returns a condition that also holds once a small heap has rejected a send to a new queue. About 150 queues and
+    /// their kept files can fill such a heap, and only an operator can then make room.
+    static BooleanSupplier orQueueRejected(SimulatedCluster cluster, BooleanSupplier isDone) {
+        boolean mayBeFull = cluster.plan().faults().contains(Fault.SMALL_HEAPS);
+        long before = rejectedQueueCount(cluster);
+        return () -> isDone.getAsBoolean() || (mayBeFull && rejectedQueueCount(cluster) > before);
+    }
+
+    private static long rejectedQueueCount(SimulatedCluster cluster) {
+        return cluster.members().stream()
+                .filter(member -> member.machine().isUp())
+                .mapToLong(member -> member.machine().environment().memory().rejectionCount(MemoryShare.INDEXES))
+                .sum();
     }
 
     /// Schedules both clients. Call before the faults start.

@@ -231,7 +231,10 @@ final class SimulatedGrpcLoad {
         workers.forEach(GrpcWorker::finish);
         cluster.archive().ifPresent(SimulatedArchive::heal);
 
-        demands.await("the version 5 producer finishes", TIMEOUT_NANOS, () -> !isSending);
+        demands.await(
+                "the version 5 producer finishes",
+                TIMEOUT_NANOS,
+                MemoryPressure.orQueueRejected(cluster, () -> !isSending));
         if (!hasWrongClocks()) {
             new GrpcDrill(cluster, demands, violated).run();
             awaitLedgers();
