@@ -25,7 +25,8 @@ public record ClusterState(
     /// does not even know whether the cluster's level allows settings.
     boolean knowsSettings() {
         // The order matters: another lane raises the level before it publishes the catalog.
-        if (!catalog.isKnown() || !catalog.hasAnyRecord()) return false;
-        return level.current() < FeatureLevel.SETTINGS || catalog.isSurelyCurrent();
+        if (!catalog.isKnown()) return false;
+        boolean hasRecords = catalog.hasAnyRecord();
+        return level.current() < FeatureLevel.SETTINGS ? hasRecords : catalog.isSurelyCurrent();
     }
 }
