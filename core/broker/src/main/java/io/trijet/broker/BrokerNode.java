@@ -145,6 +145,7 @@ public final class BrokerNode implements AutoCloseable {
                 leads,
                 node.routes().leaders(),
                 node.requests().moves(),
+                shutdown.departure(),
                 detector,
                 node.site(),
                 new FirstReadiness(config, network.links(), detector, environment.clock()));

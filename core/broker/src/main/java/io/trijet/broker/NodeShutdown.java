@@ -77,6 +77,7 @@ final class NodeShutdown {
         var router = parts.requests().router();
         router.finishTransactions(() -> replicas.drain(() -> forwarder.whenAnswered(() -> {
             detector.leave();
+            departure.drained();
             drained.complete(null);
         })));
     }

@@ -3,6 +3,7 @@ package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.broker.admission.HealthChecks;
 import io.trijet.cluster.config.NameServerSettings;
 import io.trijet.cluster.config.PublicAddress;
 import io.trijet.protocol.Fields;
@@ -12,11 +13,14 @@ import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.mode.ReplicationFactory;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// When a node that steps down or drains sends its version 5 clients away.
+/// When a node that steps down or drains sends its clients away.
 final class ClientDepartureTest {
     private static final PublicAddress ADDRESS =
             new PublicAddress("mq.example.com", Optional.of("10.0.0.99"), List.of(30_001));
@@ -70,6 +74,43 @@ final class ClientDepartureTest {
 
         assertThat(steppedDown).containsExactly(true);
         assertThat(sentAway).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void older_clients_are_disconnected_at_the_end_of_a_drain_only_behind_a_load_balancer(boolean isBalanced) {
+        var cluster = start(isBalanced ? Optional.of(ADDRESS) : Optional.empty());
+        var node = cluster.node(0).broker();
+        var steps = new ArrayList<String>();
+        node.departure().onDisconnect(() -> steps.add("disconnected"));
+        stepDown(cluster, 3);
+        cluster.until(() -> !steppedDown.isEmpty());
+        assertThat(steps).isEmpty();
+
+        node.drain(() -> steps.add("drained"));
+        cluster.until(() -> steps.contains("drained"));
+
+        assertThat(steps).isEqualTo(isBalanced ? List.of("disconnected", "drained") : List.of("drained"));
+    }
+
+    @Test
+    void a_load_balancer_keeps_the_connections_of_a_draining_node_until_it_has_drained() {
+        var cluster = start(Optional.of(ADDRESS));
+        var node = cluster.node(0).broker();
+        var statuses = new LinkedHashSet<HealthChecks.Status>();
+        var servings = new LinkedHashSet<Boolean>();
+
+        node.drain(() -> {});
+        cluster.until(() -> {
+            if (node.view().drained()) return true;
+            statuses.add(node.health().clients().status());
+            servings.add(node.view().serving());
+            return false;
+        });
+
+        assertThat(servings).contains(false);
+        assertThat(statuses).containsExactly(HealthChecks.Status.AVOIDED);
+        assertThat(node.health().clients().status()).isEqualTo(HealthChecks.Status.DOWN);
     }
 
     @Test

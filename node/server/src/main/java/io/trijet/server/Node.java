@@ -142,6 +142,7 @@ public final class Node implements AutoCloseable {
             if (why.isPresent()) parts.listener().shut();
             else parts.listener().open();
         });
+        broker.required().departure().onDisconnect(parts.listener()::disconnectOlderClients);
         addresses.put("member", member.toString());
         addresses.put(
                 "http",

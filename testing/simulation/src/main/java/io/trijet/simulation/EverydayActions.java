@@ -5,6 +5,7 @@ import io.trijet.replication.TransferOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.random.RandomGenerator;
 
 /// Carries out each `EverydayEvent`, from its beginning until everything runs again, and keeps a record of the steps.
 /// Called from outside the world's events.
@@ -14,6 +15,9 @@ final class EverydayActions {
 
     /// The time that a hurried operator gives them, as in `trijet chaos --day`.
     private static final Duration SHORT_LINGER = Duration.ofSeconds(5);
+
+    /// The longest time between the end of a drain and SIGTERM. A load balancer takes the node out meanwhile.
+    private static final long MAX_STOP_DELAY_NANOS = 2 * RunPlan.SECOND;
 
     /// A former leader sends a client away at its next heartbeat, but the preferred leader often returns before that.
     /// So leadership is transferred repeatedly.
@@ -26,6 +30,7 @@ final class EverydayActions {
     private final SimulatedBalancer balancer;
     private final EverydayProducer producer;
     private final List<EverydayGroup> groups;
+    private final RandomGenerator stopDelays;
     private final List<String> done = new ArrayList<>();
 
     EverydayActions(
@@ -35,6 +40,7 @@ final class EverydayActions {
         this.producer = producer;
         this.groups = groups;
         cluster = stage.cluster;
+        stopDelays = stage.world.random("stop delays");
     }
 
     void perform(EverydayEvent event) {
@@ -128,14 +134,25 @@ final class EverydayActions {
             @Override
             public void steppedDown() {
                 note(node.id() + " has stepped down");
+                beforeBalancerCloses(producer::sendToEachShard);
+            }
+
+            @Override
+            public long stopDelayNanos() {
+                return stopDelays.nextBoolean() ? 0 : stopDelays.nextLong(MAX_STOP_DELAY_NANOS);
             }
 
             @Override
             public void left(boolean isDone) {
                 note(node.id() + " has stopped");
+                beforeBalancerCloses(() -> {});
             }
         };
         strike("drain " + node.id(), () -> node.leave(linger, listener));
+    }
+
+    private void beforeBalancerCloses(Runnable task) {
+        if (balancer instanceof SimulatedHaproxy haproxy) haproxy.beforeClosing(task);
     }
 
     /// Transfers the leadership of the shards, each by the same distance in the list of nodes. If these are all

@@ -41,6 +41,11 @@ final class GracefulStop {
         /// Called when clients have had time to leave and the node no longer leads any shard.
         void steppedDown();
 
+        /// Returns how long the operator takes from the end of a drain until SIGTERM.
+        default long stopDelayNanos() {
+            return 0;
+        }
+
         /// Called when the process has exited. `isDone` is false if it timed out before it was drained and
         /// closed.
         void left(boolean isDone);
@@ -78,8 +83,14 @@ final class GracefulStop {
             return;
         }
         listener.steppedDown();
-        broker.drain(() -> lane.post(this::terminate));
+        broker.drain(() -> lane.post(this::drained));
         lane.at(machine.clock().nanos() + HTTP_TIMEOUT_NANOS, this::terminate);
+    }
+
+    private void drained() {
+        long delayNanos = listener.stopDelayNanos();
+        if (delayNanos == 0) terminate();
+        else lane.at(machine.clock().nanos() + delayNanos, this::terminate);
     }
 
     /// Starts the shutdown as SIGTERM does.

@@ -18,16 +18,18 @@ final class HaproxyCheck {
     private final World world;
     private final int fall;
     private final Supplier<OptionalInt> httpStatus;
+    private final Runnable beforeClosing;
     private final List<SimulatedBalancer.Pinned> sessions = new ArrayList<>();
     private int failureCount;
     private boolean isDraining;
 
     /// Creates a check that marks the node down after `fall` consecutive failures. `httpStatus` is empty for a
-    /// timeout.
-    HaproxyCheck(World world, int fall, Supplier<OptionalInt> httpStatus) {
+    /// timeout. `beforeClosing` runs before that closes any connections.
+    HaproxyCheck(World world, int fall, Supplier<OptionalInt> httpStatus, Runnable beforeClosing) {
         this.world = world;
         this.fall = fall;
         this.httpStatus = httpStatus;
+        this.beforeClosing = beforeClosing;
     }
 
     void start(RandomGenerator chance) {
@@ -64,7 +66,12 @@ final class HaproxyCheck {
     }
 
     private void failed() {
-        if (++failureCount == fall) for (var session : List.copyOf(sessions)) if (session.isOpen()) session.hangUp();
+        if (++failureCount == fall) closeSessions();
         world.after(isUp() ? FASTINTER_NANOS : INTER_NANOS, this::run);
+    }
+
+    private void closeSessions() {
+        if (sessions.stream().anyMatch(SimulatedBalancer.Pinned::isOpen)) beforeClosing.run();
+        for (var session : List.copyOf(sessions)) if (session.isOpen()) session.hangUp();
     }
 }

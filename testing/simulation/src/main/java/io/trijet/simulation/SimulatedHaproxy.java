@@ -48,6 +48,7 @@ final class SimulatedHaproxy implements SimulatedBalancer {
     private final RandomGenerator chance;
     private final List<Server> servers = new ArrayList<>();
     private final List<Established> established = new ArrayList<>();
+    private Runnable beforeClosing = () -> {};
 
     /// Creates the balancer and starts its checks.
     SimulatedHaproxy(SimulatedCluster cluster) {
@@ -78,7 +79,8 @@ final class SimulatedHaproxy implements SimulatedBalancer {
                 fall,
                 () -> SimulatedBalancer.responds(cluster, member)
                         ? OptionalInt.of(route.apply(member.broker().orElseThrow()))
-                        : OptionalInt.empty());
+                        : OptionalInt.empty(),
+                () -> beforeClosing.run());
         check.start(chance);
         return check;
     }
@@ -97,6 +99,11 @@ final class SimulatedHaproxy implements SimulatedBalancer {
             target.tracked.track(connection);
             return connection;
         });
+    }
+
+    /// Sets the task that runs just before the connections of a node that is marked down are closed.
+    void beforeClosing(Runnable task) {
+        beforeClosing = task;
     }
 
     /// Ends all connections, as a restart of the process does.

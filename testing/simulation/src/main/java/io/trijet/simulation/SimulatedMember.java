@@ -61,6 +61,7 @@ final class SimulatedMember {
     private Optional<GracefulStop> leaving = Optional.empty();
     private boolean isShut;
     private boolean isCutOff;
+    private boolean hasEndedPorts;
     private long downUntilNanos;
     private int crashedProcess = -1;
     private boolean isFormatDue;
@@ -134,6 +135,7 @@ final class SimulatedMember {
         return broker().isPresent()
                 && !isShut
                 && !isCutOff
+                && !hasEndedPorts
                 && leaving.filter(GracefulStop::isTerminating).isEmpty();
     }
 
@@ -157,6 +159,11 @@ final class SimulatedMember {
     /// Closes the connections whose clients would overlook the end of the process, as the server's listener does.
     void announceStop() {
         connections.forEach(SimulatedConnection::announceStop);
+    }
+
+    private void disconnectOlderClients() {
+        hasEndedPorts = true;
+        announceStop();
     }
 
     /// Rejects or accepts clients, as the server's listener does.
@@ -289,6 +296,7 @@ final class SimulatedMember {
         grpcLines.clear();
         isShut = false;
         isCutOff = false;
+        hasEndedPorts = false;
         var started = machine.start();
         var environment = isOld ? OlderMember.of(started, Set.copyOf(config.shards())) : started;
         lane().post(() -> {
@@ -296,6 +304,7 @@ final class SimulatedMember {
                 var begun = CachedReads.blocking(() -> open(environment));
                 begun.start();
                 begun.onAdmission(why -> onAdmissionChanged(why.map(AdmissionRejection::message)));
+                begun.departure().onDisconnect(this::disconnectOlderClients);
                 var joining = machine.lane(JOINING);
                 joining.post(
                         () -> new JoinRequests(cluster.apply(begun), begun.config(), begun.disks(), started, joining)

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 final class HaproxyCheckTest {
     private final World world = new World(1);
     private OptionalInt status = OptionalInt.of(200);
-    private final HaproxyCheck check = new HaproxyCheck(world, 3, () -> status);
+    private final HaproxyCheck check = new HaproxyCheck(world, 3, () -> status, () -> {});
     private boolean isConnected = true;
 
     HaproxyCheckTest() {

@@ -3,6 +3,7 @@ package io.trijet.broker.admission;
 
 import io.trijet.cluster.config.NodeConfig;
 import io.trijet.cluster.leader.ShardLeaders;
+import io.trijet.dispatch.route.ClientDeparture;
 import io.trijet.dispatch.route.ClientMoves;
 import io.trijet.dispatch.route.KnownLeaders;
 import io.trijet.replication.ReplicationView;
@@ -66,6 +67,7 @@ public final class HealthChecks {
     private final ShardLeaders leads;
     private final KnownLeaders leaders;
     private final ClientMoves moves;
+    private final ClientDeparture departure;
     private final FailureDetector detector;
     private final NodeSite site;
     private final FirstReadiness firstReadiness;
@@ -78,6 +80,7 @@ public final class HealthChecks {
             ShardLeaders leads,
             KnownLeaders leaders,
             ClientMoves moves,
+            ClientDeparture departure,
             FailureDetector detector,
             NodeSite site,
             FirstReadiness firstReadiness) {
@@ -86,6 +89,7 @@ public final class HealthChecks {
         this.leads = leads;
         this.leaders = leaders;
         this.moves = moves;
+        this.departure = departure;
         this.detector = detector;
         this.site = site;
         this.firstReadiness = firstReadiness;
@@ -103,7 +107,7 @@ public final class HealthChecks {
     }
 
     private Verdict readiness() {
-        var verdict = admission();
+        var verdict = serving(false);
         if (!verdict.isUp()) return verdict;
         var shards = view.get().shards().stream()
                 .filter(shard -> !exemptShards.contains(shard.name()))
@@ -136,12 +140,19 @@ public final class HealthChecks {
     }
 
     /// Answers `/health/clients?avoided=ok`: whether the node accepts clients, even if others serve them better.
+    /// That includes a drain in progress, because a load balancer must not close the connections before the node
+    has
+    /// sent its last responses.
     public Verdict admission() {
+        return serving(departure.isFinal());
+    }
+
+    private Verdict serving(boolean isFinishing) {
         var known = view.get();
         if (known.drained()) return Verdict.down("the node was drained: restart it to serve clients again");
         if (known.shutBecause().isPresent())
             return Verdict.down("clients are refused: " + known.shutBecause().get());
-        return known.serving()
+        return known.serving() || isFinishing
                 ? Verdict.UP
                 : Verdict.down("the node does not serve clients while it is starting, catching up or stopping: wait");
     }
@@ -150,6 +161,7 @@ public final class HealthChecks {
     public Verdict clients() {
         var verdict = admission();
         if (!verdict.isUp()) return verdict;
+        if (departure.isFinal()) return Verdict.avoided("the node is shutting down");
         if (moves.isAvoided())
             return Verdict.avoided("other nodes serve clients better: " + detector.whyYields(config.self()));
         var shards = config.shards();
@@ -170,7 +182,7 @@ public final class HealthChecks {
     /// Answers `/health/leader/NAME`: whether this node leads the shard, with a second zone if it needs one. The
     /// status for an unknown name has the code 404.
     public Verdict leader(String shardName) {
-        var verdict = admission();
+        var verdict = serving(false);
         if (!verdict.isUp()) return verdict;
         int number = config.shardNumber(shardName);
         if (number < 0) return Verdict.avoided("the broker names are " + config.shards());

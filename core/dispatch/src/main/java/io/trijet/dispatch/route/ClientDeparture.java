@@ -8,10 +8,11 @@ import io.trijet.environment.Lane;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/// Moves version 5 clients away from a node that is about to stop, while it can still serve their calls. Thread-safe.
+/// Moves clients away from a node that is about to stop, while it can still serve them. Thread-safe.
 ///
-/// While the node steps down, they are asked to leave only if a load balancer sends them elsewhere, and they may come
-/// back. Once it drains, they must leave, and their receives end first. See decision 28.
+/// While the node steps down, version 5 clients are asked to leave only if a load balancer sends them elsewhere, and
+/// they may come back. Once it drains, they must leave, and their receives end first. Remoting clients that overlook a
+/// normal close are disconnected last, before a load balancer closes their connections. See decision 28.
 public final class ClientDeparture {
     private static final long POLL_NANOS = 100_000_000L;
 
@@ -21,6 +22,7 @@ public final class ClientDeparture {
     private final Lane lane;
     private volatile Runnable sendAway = () -> {};
     private volatile Consumer<Runnable> finishReceives = Runnable::run;
+    private volatile Runnable disconnect = () -> {};
     private volatile boolean isFinal;
 
     /// Creates the instance. `isAvoided` returns whether health checks ask load balancers to avoid this node.
@@ -39,6 +41,12 @@ public final class ClientDeparture {
     /// Sets the task that ends all receives, and then runs its argument. It runs on any thread.
     public void onDrain(Consumer<Runnable> task) {
         finishReceives = task;
+    }
+
+    /// Sets the task that closes the client ports, and then ends with an error the connections of clients that overlook
+    /// a normal close. It runs on any thread.
+    public void onDisconnect(Runnable task) {
+        disconnect = task;
     }
 
     /// Returns whether the node drains, so that it must accept no more connections.
@@ -66,5 +74,11 @@ public final class ClientDeparture {
         isFinal = true;
         sendAway.run();
         finishReceives.accept(then);
+    }
+
+    /// Called once the node has responded to all requests that it had accepted. A load balancer is about to close its
+    /// connections, and an older client's request in flight would then wait for its timeout.
+    public void drained() {
+        if (isBalanced) disconnect.run();
     }
 }

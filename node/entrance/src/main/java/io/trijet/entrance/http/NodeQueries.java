@@ -145,11 +145,15 @@ public final class NodeQueries implements MessageLocator {
 
     /// Returns the core's verdict, unless the process is hung, is starting or has a closed port. Does not wait.
     private Verdict verdict(Optional<String> hangReason, Function<HealthChecks, Verdict> check) {
+        if (hangReason.isPresent()) return Verdict.down(hangReason.get());
         var known = node.get();
-        return hangReason
-                .map(Verdict::down)
-                .or(() -> Readiness.rejection(known.map(BrokerNode::view), portTrouble.get()))
-                .orElseGet(() -> check.apply(known.orElseThrow().health()));
+        var trouble = portTrouble.get();
+        var ofCore = known.filter(_ -> trouble.isEmpty()).map(broker -> check.apply(broker.health()));
+        // `Readiness` has the more detailed reasons.
+        return ofCore.filter(verdict -> verdict.status() != HealthChecks.Status.DOWN)
+                .or(() -> Readiness.rejection(known.map(BrokerNode::view), trouble))
+                .or(() -> ofCore)
+                .orElseThrow();
     }
 
     private List<String> unready() {

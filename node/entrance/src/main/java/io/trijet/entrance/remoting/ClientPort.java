@@ -4,12 +4,12 @@ package io.trijet.entrance.remoting;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
-import io.netty.util.concurrent.Promise;
 import io.trijet.environment.Address;
 import io.trijet.environment.Meter;
 import io.trijet.runtime.metrics.ServerMetric;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -87,18 +87,18 @@ final class ClientPort {
         });
     }
 
-    /// Closes the port permanently, and waits for the socket to close. Must not be called on an event loop.
-    void end() {
-        Promise<Boolean> closed = owner.newPromise();
+    /// Closes the port permanently. The result completes once the socket is closed, or after a timeout. Thread-safe.
+    CompletableFuture<Boolean> end() {
+        var closed = new CompletableFuture<Boolean>();
         owner.execute(() -> {
             hasEnded = true;
             isWanted = false;
             var open = socket;
             socket = null;
-            if (open == null) closed.setSuccess(true);
-            else open.close().addListener(_ -> closed.setSuccess(true));
+            if (open == null) closed.complete(true);
+            else open.close().addListener(_ -> closed.complete(true));
         });
-        closed.awaitUninterruptibly(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        return closed.completeOnTimeout(false, CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void bind() {

@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -307,15 +308,29 @@ public final class Listener implements AutoCloseable {
         return open.get() > 0;
     }
 
-    /// Stops accepting connections. Existing connections stay open.
+    /// Stops accepting connections. Existing connections stay open. Must not be called on an event loop.
     public void stopAccepting() {
-        ports.forEach(ClientPort::end);
+        endPorts().join();
+    }
+
+    /// Stops accepting connections, and then disconnects the clients that overlook a normal close. In that order, they
+    /// cannot reconnect to this node. Thread-safe.
+    public void disconnectOlderClients() {
+        var _ = endPorts().thenRun(this::announceStop);
+    }
+
+    private CompletableFuture<Void> endPorts() {
+        return CompletableFuture.allOf(ports.stream().map(ClientPort::end).toArray(CompletableFuture[]::new));
+    }
+
+    private void announceStop() {
+        connections.forEach(NettyConnection::announceStop);
     }
 
     /// Stops accepting connections, and prepares the existing ones for being closed with their event loops.
     @Override
     public void close() {
         stopAccepting();
-        connections.forEach(NettyConnection::announceStop);
+        announceStop();
     }
 }

@@ -25,6 +25,7 @@ import io.trijet.runtime.tls.PortTls;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
@@ -121,6 +122,19 @@ final class NoticeableCloseTest {
         loops.close();
 
         assertEndsWithAnUndecodableFrame();
+    }
+
+    @Test
+    void a_drained_node_closes_its_port_and_then_ends_with_an_undecodable_frame() throws Exception {
+        connect(Language.JAVA, "4.9.8");
+
+        listener.disconnectOlderClients();
+
+        assertEndsWithAnUndecodableFrame();
+        try (var again = new Socket()) {
+            assertThatThrownBy(() -> again.connect(socket.getRemoteSocketAddress()))
+                    .isInstanceOf(ConnectException.class);
+        }
     }
 
     @Test
