@@ -12,6 +12,7 @@ import io.trijet.environment.Address;
 import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.NodeId;
 import io.trijet.environment.Scope;
+import io.trijet.environment.Tuning;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.message.MessageDraft;
@@ -97,9 +98,11 @@ public final class ShardFixture {
     public final SimulatedArchive objects;
     public final ShardContext context;
     public final CommitLog log;
+    public final IndexMemory indexMemory;
     public final ShardIndexes indexes;
     public final Replication replication;
     public final Appender appender;
+    public final MessageWriter writer;
     public final StateMachine machine;
     public final ClusterRetention cluster;
     public final Housekeeping housekeeping;
@@ -113,7 +116,6 @@ public final class ShardFixture {
     public boolean knowsSettings = true;
 
     private final Checkpoints checkpoints;
-    private final MessageWriter writer;
     private final List<SimulatedNode> nodes = new ArrayList<>();
 
     /// A shard in mode `sync`.
@@ -124,16 +126,25 @@ public final class ShardFixture {
     }
 
     public static ShardFixture single(int featureLevel) throws IOException {
-        return start(ReplicationMode.SINGLE, List.of(new NodeId("n0")), featureLevel)
+        return start(ReplicationMode.SINGLE, List.of(new NodeId("n0")), featureLevel, Tuning.STANDARD)
+                .getFirst();
+    }
+
+    public static ShardFixture single(Tuning tuning) throws IOException {
+        return start(ReplicationMode.SINGLE, List.of(new NodeId("n0")), FeatureLevel.NEWEST, tuning)
                 .getFirst();
     }
 
     public static Replicas pair() throws IOException {
-        var both = start(ReplicationMode.SYNC, List.of(new NodeId("n0"), new NodeId("n1")), FeatureLevel.NEWEST);
+        var both = start(
+                ReplicationMode.SYNC,
+                List.of(new NodeId("n0"), new NodeId("n1")),
+                FeatureLevel.NEWEST,
+                Tuning.STANDARD);
         return new Replicas(both.getFirst(), both.getLast());
     }
 
-    private static List<ShardFixture> start(ReplicationMode mode, List<NodeId> ids, int featureLevel)
+    private static List<ShardFixture> start(ReplicationMode mode, List<NodeId> ids, int featureLevel, Tuning tuning)
             throws IOException {
         var world = new World(1);
         var network = new SimulatedNetwork(world);
@@ -144,7 +155,7 @@ public final class ShardFixture {
         var replicas = new ArrayList<ShardFixture>();
         for (var id : ids) {
             var config = new NodeConfig("trijet", "cluster", id, members, List.of(NAME), mode, settings());
-            var replica = new ShardFixture(world, network, objects, config, featureLevel);
+            var replica = new ShardFixture(world, network, objects, config, featureLevel, tuning);
             for (var other : ids) if (!other.equals(id)) replica.cluster.received(other, replica.cluster.ownReport());
             replicas.add(replica);
         }
@@ -164,7 +175,12 @@ public final class ShardFixture {
     }
 
     private ShardFixture(
-            World world, SimulatedNetwork network, SimulatedArchive objects, NodeConfig config, int featureLevel)
+            World world,
+            SimulatedNetwork network,
+            SimulatedArchive objects,
+            NodeConfig config,
+            int featureLevel,
+            Tuning tuning)
             throws IOException {
         this.world = world;
         this.network = network;
@@ -172,6 +188,7 @@ public final class ShardFixture {
         node = new SimulatedNode(world, network, config.self());
         node.whenFailed(ShardFixture::fail);
         node.archive(objects);
+        node.tuning(tuning);
         var environment = node.start();
         context = new ShardContext(config, NAME, 0, environment, Scope.on(node.lane(NAME)));
         FeatureLevel.begin(node.disk(), featureLevel);
@@ -182,13 +199,9 @@ public final class ShardFixture {
         CommitLog.format(files, identity, config.settings().storage());
         log = CommitLog.open(files, identity, config.settings().storage(), DamagePolicy.REFUSE);
         var transactions = new PendingTransactions.Settings(TransactionLimits.defaults(), 0, Long.MAX_VALUE, 0);
+        indexMemory = new IndexMemory(context.memory());
         indexes = ShardIndexes.open(
-                files,
-                IndexConfig.DEFAULT,
-                IndexMemory.standalone(),
-                () -> transactions,
-                (_, _, _) -> {},
-                ShardFixture::fail);
+                files, IndexConfig.DEFAULT, indexMemory, () -> transactions, (_, _, _) -> {}, ShardFixture::fail);
         var queues = indexes.queues();
         checkpoints = Checkpoints.open(files, ShardFixture::fail);
         var kept = KeptMessages.open(files, MessageKeys::read, IndexMemory.standalone());

@@ -97,6 +97,10 @@ public final class MessageCursor {
         return storedBytes;
     }
 
+    public int bodyBytes() {
+        return header.getInt(bodyLengthAt);
+    }
+
     public int sysFlag() {
         return sysFlag;
     }

@@ -59,6 +59,21 @@ public final class DerivedIndexes implements AutoCloseable {
         return feeders;
     }
 
+    /// Stages the next message of a batch for every index. Returns false if one of them cannot stage it.
+    public boolean stage(IndexedMessage message) {
+        for (int i = 0; i < allFeeders.size(); i++) if (!allFeeders.get(i).stage(message)) return false;
+        return true;
+    }
+
+    /// Adds the staged messages, which are all those of the record at `record`, to the indexes that lack them.
+    public void addStaged(long record) throws IOException {
+        for (var feeder : feedersOf(record)) feeder.addStaged();
+    }
+
+    public void clearStaged() {
+        allFeeders.forEach(IndexFeeder::clearStaged);
+    }
+
     /// Notifies all indexes that the record at `record` deletes a topic.
     public void topicDeleted(String topic, long record) throws IOException {
         for (var part : parts) part.feeder.topicDeleted(topic, record);
@@ -90,14 +105,16 @@ public final class DerivedIndexes implements AutoCloseable {
         for (var part : parts) part.index.writeOverdue();
     }
 
-    /// Writes some of each index's in-memory entries to disk, so that more of the log can be deleted.
+    /// Writes some of each index's in-memory entries to disk, so that more of the log can be deleted. Skips an
+    /// overdue index, which is already being written in steps.
     public void flushStep() throws IOException {
-        for (var part : parts) part.index.flushStep();
+        for (var part : parts) if (!part.index.isOverdue()) part.index.flushStep();
     }
 
-    /// Makes each index free memory if it uses more than its share of the memory budget.
+    /// Makes each index free memory if it uses more than its share of the memory budget. Skips an overdue index,
+    /// as `flushStep` does.
     public void trim() throws IOException {
-        for (var part : parts) part.index.trim();
+        for (var part : parts) if (!part.index.isOverdue()) part.index.trim();
     }
 
     /// Removes every message whose record lies at or above `position`, where the log was truncated.

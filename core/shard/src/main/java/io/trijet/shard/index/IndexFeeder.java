@@ -10,6 +10,16 @@ public interface IndexFeeder {
     /// Adds one message, whose record lies at or above the index's position.
     void add(IndexedMessage message) throws IOException;
 
+    /// Sets aside what `add` would add for the next message of a batch, without changing the index. Returns false if
+    /// this message can only be added by `add`.
+    boolean stage(IndexedMessage message);
+
+    /// Adds the staged messages, which are all of one record, in far less time than `add` would take for them.
+    default void addStaged() throws IOException {}
+
+    /// Forgets the staged messages, whether or not they were added.
+    default void clearStaged() {}
+
     /// Called when the record at `record` deletes a topic.
     default void topicDeleted(String topic, long record) throws IOException {}
 

@@ -28,9 +28,14 @@ public final class IndexedMessage {
 
     /// Positions the cursor before the first message of the reader's current record.
     public void begin(RecordReader reader) {
+        resume(reader, 0);
+    }
+
+    /// Positions the cursor before the message that follows the first `skippedBytes` of the record's payload.
+    public void resume(RecordReader reader, int skippedBytes) {
         record = reader.position();
-        payloadPosition = reader.payloadPosition();
-        cursor.begin(reader.input(), reader.payloadOffset(), reader.payloadBytes());
+        payloadPosition = reader.payloadPosition() + skippedBytes;
+        cursor.begin(reader.input(), reader.payloadOffset() + skippedBytes, reader.payloadBytes() - skippedBytes);
     }
 
     /// Moves to the record's first or next message. Returns false if there is none.
@@ -51,6 +56,11 @@ public final class IndexedMessage {
 
     public int size() {
         return cursor.storedBytes();
+    }
+
+    /// Returns the size without the body, which determines the time that indexing takes.
+    public int parsedBytes() {
+        return cursor.storedBytes() - cursor.bodyBytes();
     }
 
     public QueueKey queue() {

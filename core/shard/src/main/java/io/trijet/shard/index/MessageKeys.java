@@ -21,6 +21,7 @@ public final class MessageKeys implements IndexFeeder {
 
     private final KeyIndex keys;
     private final TagAndKeys.KeyVisitor<IndexedMessage> addKey = this::addKey;
+    private final TagAndKeys.KeyVisitor<IndexedMessage> stageKey = this::stageKey;
 
     // The previous message's topic, and the part of the hash that its keys share.
     private String lastTopic = "";
@@ -49,16 +50,41 @@ public final class MessageKeys implements IndexFeeder {
 
     @Override
     public void add(IndexedMessage message) {
+        visitKeys(message, addKey);
+    }
+
+    @Override
+    public boolean stage(IndexedMessage message) {
+        visitKeys(message, stageKey);
+        return true;
+    }
+
+    @Override
+    public void addStaged() {
+        keys.appendStaged();
+    }
+
+    @Override
+    public void clearStaged() {
+        keys.clearStaged();
+    }
+
+    private void visitKeys(IndexedMessage message, TagAndKeys.KeyVisitor<IndexedMessage> visitor) {
         if (!message.queue().topic().equals(lastTopic)) {
             lastTopic = message.queue().topic();
             begunHash = KeyHash.begin(lastTopic, SEPARATOR);
         }
-        message.tagAndKeys().forEachKey(message, addKey);
+        message.tagAndKeys().forEachKey(message, visitor);
     }
 
     private void addKey(IndexedMessage message, byte[] bytes, int from, int to) {
         long hash = KeyHash.finish(begunHash, bytes, from, to);
         keys.append(hash, message.record(), message.position(), message.storeMillis());
+    }
+
+    private void stageKey(IndexedMessage message, byte[] bytes, int from, int to) {
+        long hash = KeyHash.finish(begunHash, bytes, from, to);
+        keys.stage(hash, message.record(), message.position(), message.storeMillis());
     }
 
     /// Returns the number of entries that the messages would add to the key index: one for each message's unique

@@ -63,6 +63,13 @@ public final class WaitingMessages implements IndexFeeder {
                     .ifPresent(timer -> add(timer, message));
     }
 
+    /// Accepts only the messages that `add` ignores. The others are never part of a batch.
+    @Override
+    public boolean stage(IndexedMessage message) {
+        return message.preparedTransactionOffset() == 0
+                && !WaitingMessage.isTopic(message.queue().topic());
+    }
+
     private void add(TimerKey timer, IndexedMessage message) {
         if (timers.add(timer) && counter != null) counter.added(timer, message);
     }

@@ -9,7 +9,6 @@ import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.Appender;
 import io.trijet.shard.index.DerivedIndexes;
-import io.trijet.shard.index.IndexedMessage;
 import io.trijet.shard.message.NextQueueOffsets;
 import io.trijet.shard.state.StateChangeCodec;
 import io.trijet.shard.state.StateMachine;
@@ -33,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// Owned by the shard's lane. Records are usually indexed in the pass that committed them; a longer scan yields between
 /// small steps. Each derived structure tracks its own position, so a scan may begin below it without giving it a record
 /// twice. Indexing pauses while it loads a cold part of the log, or the index entries that the next record needs.
-/// A record is added in one task, but the writing of index files that a large one makes due takes steps of its own.
+/// A large batch takes several steps, see `MessageIndexer`, and so does the writing of index files that it makes due.
 public final class Indexer {
     /// The number of bytes indexed immediately, without yielding, when the safe end (high watermark) advances.
     private static final Tunable FIRST_STEP_BYTES = new Tunable("Indexer.FIRST_STEP_BYTES", 1 << 18, 64);
@@ -66,7 +65,7 @@ public final class Indexer {
     private final int maxBacklogBytes;
     /// True if a corrupt record can be repaired from another member, so that indexing waits instead of failing.
     private final boolean isRepairable;
-    private final IndexedMessage message;
+    private final MessageIndexer messages;
     private final LogWalker.Visitor indexIfPrepared = this::indexIfPrepared;
     private final Job indexing;
     private long walked;
@@ -100,7 +99,7 @@ public final class Indexer {
         this.isRepairable = context.config().mode() != ReplicationMode.SINGLE;
         this.walker = new LogWalker(log);
         this.targets = targets;
-        message = new IndexedMessage(context.tuning());
+        messages = new MessageIndexer(context, targets.indexes, targets.nextOffsets, targets.appender);
         indexing = Job.in(context.lane(), "indexing the log of " + context.name(), ReadPriority.CLIENT, this::step)
                 .readingAhead(() -> Math.clamp(log.writtenEnd() - walked, 0, context.tuned(READ_AHEAD_BYTES)));
     }
@@ -144,6 +143,8 @@ public final class Indexer {
     /// `statePosition`. Indexing resumes when the high watermark is next reported to `safe`.
     public void restart(long statePosition) {
         forgetTail();
+        messages.clearStaged();
+        walker.forgetRecord();
         stateEnd = statePosition;
         walked = Math.min(statePosition, targets.indexes.position());
         walked = Math.max(walked, log.startPosition());
@@ -169,6 +170,7 @@ public final class Indexer {
     public void readTail(Runnable whenRead) {
         whenScanned = whenRead;
         scanned = -1;
+        messages.restartScan();
         scanTo = log.end();
         indexNow();
     }
@@ -281,9 +283,11 @@ public final class Indexer {
         return true;
     }
 
-    /// Indexes a record, unless the step is full, or it moves the starts of queues whose entries must be read first.
+    /// Indexes a record, unless the step is full, it is a batch that needs more steps, or it moves the starts of queues
+    /// whose entries must be read first.
     private boolean indexIfPrepared(RecordReader record) throws IOException {
         if (!admitToStep(record)) return false;
+        if (record.kind() == RecordKind.MESSAGES && !messages.stage(record)) return false;
         boolean isPrepared = switch (record.kind()) {
             case LOG_START -> targets.indexes.prepareLogStart(record.position(), this::prepared);
             case TOPIC_START ->
@@ -308,7 +312,7 @@ public final class Indexer {
 
     private void index(RecordReader record) throws IOException {
         switch (record.kind()) {
-            case MESSAGES -> indexMessages(record);
+            case MESSAGES -> messages.add(record);
             case STATE -> {
                 apply(record);
                 targets.machine.passedRecord(record.end(), record.payload());
@@ -337,22 +341,6 @@ public final class Indexer {
     private boolean scan(RecordReader record) {
         if (!admitToStep(record)) return false;
         if (record.kind() == RecordKind.STATE) apply(record);
-        if (record.kind() == RecordKind.MESSAGES) scanMessages(record);
-        return true;
-    }
-
-    private void scanMessages(RecordReader record) {
-        for (message.begin(record); message.next(); ) {
-            targets.nextOffsets.saw(message.queue(), message.queueOffset());
-            targets.appender.sawTimestamp(message.storeMillis());
-        }
-    }
-
-    private void indexMessages(RecordReader record) throws IOException {
-        var feeders = targets.indexes.feedersOf(record.position());
-        for (message.begin(record); message.next(); ) {
-            targets.appender.sawTimestamp(message.storeMillis());
-            for (int i = 0; i < feeders.size(); i++) feeders.get(i).add(message);
-        }
+        return record.kind() != RecordKind.MESSAGES || messages.scan(record);
     }
 }

@@ -7,11 +7,20 @@ import io.trijet.storage.Log;
 import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordReader;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /// Reads the records of a log in bounded steps. Records that come from a file are verified, because an index must not
 /// be built from corrupt bytes. Those in the write buffer were created or verified by this process.
+///
+/// Owned by the shard's lane.
 final class LogWalker {
     private final Log log;
+
+    /// The verified copy of the record at `unfinishedPosition`, if the last walk read only that and did not pass it.
+    /// A large batch is visited many times, and must not be read from its file each time.
+    private Log.@Nullable LogView unfinished;
+
+    private long unfinishedPosition;
 
     LogWalker(Log log) {
         this.log = log;
@@ -28,20 +37,43 @@ final class LogWalker {
     /// record. A cold read ends the walk before any record is visited.
     long walk(long from, long to, int stepBytes, Visitor visitor) throws IOException, ColdReadException {
         if (from >= to) return from;
+        if (from != unfinishedPosition) forgetRecord();
         int bytes = (int) Math.min(stepBytes, to - from);
-        try (var view = CachedReads.attempt(() -> log.transientView(from, bytes))) {
-            var records = view.isBuffered()
+        var verified = unfinished;
+        unfinished = null;
+        var view = verified != null ? verified : CachedReads.attempt(() -> log.transientView(from, bytes));
+        try {
+            var records = view.isBuffered() || verified != null
                     ? RecordReader.trusting(view.bytes(), from)
                     : RecordReader.verifying(view.bytes(), from);
-            try {
-                while (records.next()) {
-                    if (!visitor.visit(records)) return records.position();
-                }
-            } catch (CorruptRecordException e) {
-                // Return the progress made, so that no record is visited twice.
-                if (records.end() == from) throw e;
+            long reached = visit(records, from, visitor);
+            boolean isOnlyRecord =
+                    records.end() > from && records.end() - from == view.bytes().byteSize();
+            if (reached == from && isOnlyRecord && !view.isBuffered()) {
+                unfinished = view;
+                unfinishedPosition = from;
             }
-            return records.end();
+            return reached;
+        } finally {
+            if (unfinished == null) view.close();
         }
+    }
+
+    private static long visit(RecordReader records, long from, Visitor visitor) throws IOException {
+        try {
+            while (records.next()) {
+                if (!visitor.visit(records)) return records.position();
+            }
+        } catch (CorruptRecordException e) {
+            // Return the progress made, so that no record is visited twice.
+            if (records.end() == from) throw e;
+        }
+        return records.end();
+    }
+
+    /// Makes the next walk read the log again. Must be called when the log may have been truncated or replaced.
+    void forgetRecord() {
+        if (unfinished != null) unfinished.close();
+        unfinished = null;
     }
 }

@@ -256,6 +256,15 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
         else if (message.queue().topic().equals(Names.HALF_OPERATION_TOPIC)) countChecks(message);
     }
 
+    /// Accepts only the messages that `add` ignores. The others are never part of a batch.
+    @Override
+    public boolean stage(IndexedMessage message) {
+        var topic = message.queue().topic();
+        return message.preparedTransactionOffset() == 0
+                && !topic.equals(Names.HALF_TOPIC)
+                && !topic.equals(Names.HALF_OPERATION_TOPIC);
+    }
+
     private void addDecision(IndexedMessage message) {
         decide(message.preparedTransactionOffset());
         if (HalfMessages.isCommit(message.sysFlag()) && message.queue().equals(HalfMessages.VERDICTS))

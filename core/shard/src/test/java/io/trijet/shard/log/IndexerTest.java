@@ -36,6 +36,20 @@ final class IndexerTest {
         assertThat(longestStallNanos).isLessThan(250 * MILLI);
     }
 
+    @Test
+    void an_index_that_exceeds_its_memory_is_written_in_several_tasks() throws IOException {
+        var shard = ShardFixture.single();
+        shard.putTopic("T", Map.of());
+        for (int i = 0; i < 8; i++) shard.indexMemory.open().set(0, 1);
+        shard.node.disk().workTakes(MILLI / 10);
+        shard.on(() -> watchLane(shard));
+
+        indexKeys(shard, IndexConfig.DEFAULT.pendingEntries());
+
+        assertThat(shard.indexes.keys().durablePosition()).isPositive();
+        assertThat(longestStallNanos).isLessThan(250 * MILLI);
+    }
+
     /// Indexes a record as if it had `count` keys. The fixture's segments are too small for a real one.
     private static void indexKeys(ShardFixture shard, int count) {
         shard.on(() -> {

@@ -94,6 +94,11 @@ final class ConsumeQueue {
         pending.add(entry);
     }
 
+    /// Adds the entries that follow the first of `batch`, which was just appended.
+    void appendRest(EntryBuffer batch) {
+        pending.addAll(batch, 1);
+    }
+
     /// Makes an empty queue start at `queueOffset`, and throws if the queue is not empty.
     ///
     /// A new replica takes each queue's end offset from a checkpoint. Its log may also contain messages from before

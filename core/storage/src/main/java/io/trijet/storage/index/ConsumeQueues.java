@@ -37,6 +37,10 @@ public final class ConsumeQueues extends RepairableIndex {
 
     private final EntryCache cache = new EntryCache(() -> memory.allowanceBytes() / 8, tuning);
     private final RowBlocks blocks = new RowBlocks(EntryBuffer.WORDS, tuning);
+    private final RowBlocks stagedBlocks = new RowBlocks(EntryBuffer.WORDS, tuning);
+    /// The entries of a batch that is not part of any queue yet.
+    private final EntryBuffer staged = new EntryBuffer(stagedBlocks);
+
     private final QueueRanges ranges = new QueueRanges();
     private final KnownQueues queues = new KnownQueues(ranges);
     private final QueueRuns runs = new QueueRuns(files, queues, cache, tuning);
@@ -162,6 +166,23 @@ public final class ConsumeQueues extends RepairableIndex {
         pending += queue.pendingCount() - before;
     }
 
+    /// Sets a batch's next entry aside. No read and no index file includes it before `appendStaged`.
+    public void stage(QueueEntry entry) {
+        staged.add(entry);
+    }
+
+    /// Adds the staged entries, of which there must be some, like `append` with consecutive offsets.
+    public void appendStaged(QueueKey key, long firstOffset) throws IOException {
+        append(key, firstOffset, staged.get(0));
+        Objects.requireNonNull(queues.get(key)).appendRest(staged);
+        pending += staged.count() - 1;
+    }
+
+    public void clearStaged() {
+        staged.truncateTo(0);
+        stagedBlocks.trimSpare(0);
+    }
+
     /// Returns the queue for a message that does not continue a known queue: either `known` is null, or
     /// `queueOffset` is not its next offset. Creates a new queue if necessary.
     private ConsumeQueue begin(QueueKey key, @Nullable ConsumeQueue known, long queueOffset) throws IOException {
@@ -259,7 +280,7 @@ public final class ConsumeQueues extends RepairableIndex {
     void account() {
         queueStarts.forgetPassed();
         long working = unstoredBytes() + blocks.trimSpare(maxUnstoredBytes()) + cache.trim() + writerBytes();
-        memory.set(queues.heapBytes() + runs.heapBytes(), working + runs.preparedBytes());
+        memory.set(queues.heapBytes() + runs.heapBytes(), working + stagedBlocks.usedBytes() + runs.preparedBytes());
     }
 
     @Override

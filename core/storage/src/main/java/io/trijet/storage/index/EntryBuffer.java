@@ -28,6 +28,12 @@ final class EntryBuffer {
         rows.add(entry.record(), entry.position(), EntryLayout.sizeAndTag(entry));
     }
 
+    /// Adds the entries of `source` from the index `first` on.
+    void addAll(EntryBuffer source, int first) {
+        assert this != NONE : source.count() + " entries added to the shared empty buffer";
+        rows.addAll(source.rows, first);
+    }
+
     QueueEntry get(int index) {
         long sizeAndTag = rows.get(index, 2);
         return new QueueEntry(rows.get(index, 0), rows.get(index, 1), (int) (sizeAndTag >> 32), (int) sizeAndTag);

@@ -43,6 +43,12 @@ public final class IndexMemory {
         return Math.min(shareBytes, MemoryShare.INDEXES.reservedBytes(heapBytes)) / 4 / KeyEntries.BYTES;
     }
 
+    /// Returns true if the indexes use more than twice their share, as when several shards index the largest batches at
+    /// once. Work that holds extra memory must then finish without yielding, so that the excess stays bounded.
+    public static boolean isOverdrawn(MemoryBudget budget) {
+        return budget.usedBytes(MemoryShare.INDEXES) > 2 * budget.limitBytes(MemoryShare.INDEXES);
+    }
+
     public DraftPermits draftPermits() {
         return draftPermits;
     }
@@ -62,6 +68,10 @@ public final class IndexMemory {
         /// Returns the memory that the index may use for unwritten entries, caches and merges.
         public long allowanceBytes() {
             return (shareBytes - Math.min(allResidentBytes.get(), maxResidentBytes)) / Math.max(1, activeCount.get());
+        }
+
+        boolean isNodeOverdrawn() {
+            return isOverdrawn(budget);
         }
 
         /// Returns true if the index data that must stay in memory can grow by `bytes` without exceeding the

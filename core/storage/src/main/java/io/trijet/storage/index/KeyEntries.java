@@ -38,6 +38,10 @@ final class KeyEntries {
         rows.add(hash, position, storeMillis, position - record);
     }
 
+    void addAll(KeyEntries source) {
+        rows.addAll(source.rows, 0);
+    }
+
     long hash(int index) {
         return rows.get(index, 0);
     }

@@ -43,6 +43,10 @@ public final class KeyIndex extends RunIndex {
     /// The entries that have not been written to an index file yet.
     private final KeyEntries pending = new KeyEntries(blocks);
 
+    private final RowBlocks stagedBlocks = new RowBlocks(KeyEntries.WORDS, tuning);
+    /// The entries of a batch that is not part of the index yet.
+    private final KeyEntries staged = new KeyEntries(stagedBlocks);
+
     private int mergeBufferBytes;
     private long startPosition;
     private OlderKeys older = OlderKeys.NONE;
@@ -77,7 +81,8 @@ public final class KeyIndex extends RunIndex {
         long merging = (long) merger.sourceCount() * MergedKeys.BUFFERS_PER_RUN * mergeBufferBytes;
         long writing =
                 writerBytes() + (next.isBegun() ? PendingKeys.bufferBytes(next.entries(), config.stepEntries()) : 0);
-        memory.set(0, unstoredBytes() + blocks.trimSpare(maxUnstoredBytes()) + merging + writing);
+        long entries = unstoredBytes() + blocks.trimSpare(maxUnstoredBytes()) + stagedBlocks.usedBytes();
+        memory.set(0, entries + merging + writing);
     }
 
     @Override
@@ -98,6 +103,21 @@ public final class KeyIndex extends RunIndex {
     /// Adds one key of a message, given as its `KeyHash`.
     public void append(long hash, long record, long messagePosition, long storeMillis) {
         pending.add(hash, record, messagePosition, storeMillis);
+    }
+
+    /// Sets a key of a batch aside. No search and no index file includes it before `appendStaged`.
+    public void stage(long hash, long record, long messagePosition, long storeMillis) {
+        staged.add(hash, record, messagePosition, storeMillis);
+    }
+
+    /// Adds the staged keys like `append`.
+    public void appendStaged() {
+        pending.addAll(staged);
+    }
+
+    public void clearStaged() {
+        staged.truncateTo(0);
+        stagedBlocks.trimSpare(0);
     }
 
     @Override

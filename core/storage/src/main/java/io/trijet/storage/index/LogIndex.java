@@ -22,8 +22,8 @@ public interface LogIndex extends AutoCloseable {
     /// Called when all records below `position` have been added. May write to the disk.
     void fedTo(long position) throws IOException;
 
-    /// Returns true if `fedTo` has left writing to later tasks, because a large record added many entries at once.
-    /// Until that is done, more entries would only fill the memory.
+    /// Returns true if `fedTo` has left writing to later tasks, because a large record added many entries at once
+    /// or the index exceeds its memory limit. Until that is done, more entries would only fill the memory.
     default boolean isOverdue() {
         return false;
     }

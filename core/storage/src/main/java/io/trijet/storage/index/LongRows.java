@@ -57,6 +57,22 @@ final class LongRows {
         block[at + 3] = fourth;
     }
 
+    /// Adds the rows of `source` from the row `first` on. It copies whole blocks, which is fast even in the
+    /// interpreter.
+    void addAll(LongRows source, int first) {
+        assert source.width == width : "rows of " + source.width + " words added to rows of " + width;
+        for (int row = first; row < source.count; ) {
+            var from = source.blocks.get((source.begin + row) >> source.pool.blockBits());
+            int fromAt = source.offsetInBlock(source.begin + row);
+            var to = blockOfNext();
+            int toAt = offsetInBlock(begin + count);
+            int copied = Math.min(source.count - row, Math.min(from.length - fromAt, to.length - toAt) / width);
+            System.arraycopy(from, fromAt, to, toAt, copied * width);
+            count += copied;
+            row += copied;
+        }
+    }
+
     private int offsetInBlock(int at) {
         return (at & (pool.blockRows() - 1)) * width;
     }

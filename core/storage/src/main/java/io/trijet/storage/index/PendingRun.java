@@ -18,6 +18,9 @@ final class PendingRun {
     /// The number of entries that one task processes for the index file. The rest of what is due becomes overdue.
     private static final Tunable TASK_ENTRIES = new Tunable("PendingRun.TASK_ENTRIES", 1 << 15, 16);
 
+    /// More steps than any index file takes, with room to add to them.
+    private static final int ALL_STEPS = Integer.MAX_VALUE / 2;
+
     private final RunIndex index;
     private @Nullable RunDraft draft;
     private int entries;
@@ -60,13 +63,19 @@ final class PendingRun {
         return draft != null && dueSteps > 0;
     }
 
+    /// Makes the whole rest of the index file due.
+    void makeAllDue() {
+        dueSteps = ALL_STEPS;
+    }
+
     /// Writes one task's share of what is due, and returns true if the file is now complete. An index that exceeds
-    /// its memory limit cannot wait, and writes all that is due.
+    /// its memory limit on an overdrawn node cannot wait, and writes all that is due.
     boolean writeDue() throws IOException {
         var begun = draft;
         if (begun == null) return false;
         int taskSteps = Math.ceilDiv(index.tuning.get(TASK_ENTRIES), index.config.stepEntries());
-        int steps = dueSteps <= taskSteps || index.exceedsMemory() ? dueSteps : taskSteps;
+        boolean isUrgent = index.memory.isNodeOverdrawn() && index.exceedsMemory();
+        int steps = isUrgent ? dueSteps : Math.min(dueSteps, taskSteps);
         dueSteps -= steps;
         boolean isWritten = write(begun, steps);
         if (isWritten) finish();

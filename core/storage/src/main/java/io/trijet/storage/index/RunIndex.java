@@ -80,8 +80,19 @@ abstract class RunIndex implements LogIndex {
         assert fed >= position : fed + " below " + position;
         position = fed;
         if (!next.isBegun() && isRunDue()) begin();
-        if (next.advance(unstoredCount())) merger.maybeMerge();
-        trim();
+        if (next.isBegun() && exceedsMemory()) next.makeAllDue();
+        afterWriting(next.advance(unstoredCount()));
+    }
+
+    /// Starts what may follow a complete index file: a merge, and the next file if this one has not freed enough
+    /// memory. An aborted file is not begun again here, or a nearly full disk could keep the index overdue.
+    private void afterWriting(boolean isComplete) throws IOException {
+        if (isComplete) merger.maybeMerge();
+        if (isComplete && exceedsMemory() && isRunDue()) {
+            begin();
+            next.makeAllDue();
+        }
+        account();
     }
 
     @Override
@@ -91,8 +102,7 @@ abstract class RunIndex implements LogIndex {
 
     @Override
     public void writeOverdue() throws IOException {
-        if (next.writeDue()) merger.maybeMerge();
-        account();
+        afterWriting(next.writeDue());
     }
 
     final boolean exceedsMemory() {
@@ -110,8 +120,8 @@ abstract class RunIndex implements LogIndex {
         account();
     }
 
-    /// Returns the memory limit for entries that are not on disk yet. If they exceed it, they are flushed at once
-    /// instead of gradually. The rest of the index's memory is for caches and merges.
+    /// Returns the memory limit for entries that are not on disk yet. If they exceed it, they are flushed before
+    /// any more are added. The rest of the index's memory is for caches and merges.
     final long maxUnstoredBytes() {
         return memory.allowanceBytes() / 5 * 4;
     }

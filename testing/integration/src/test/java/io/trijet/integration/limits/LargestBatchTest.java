@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/// A batch is one record, which is built and indexed without yielding. The most costly ones cause no election.
+/// A batch is one record, however many messages it has. The most costly ones cause no election.
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class LargestBatchTest {
