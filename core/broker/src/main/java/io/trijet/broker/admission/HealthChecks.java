@@ -141,8 +141,7 @@ public final class HealthChecks {
 
     /// Answers `/health/clients?avoided=ok`: whether the node accepts clients, even if others serve them better.
     /// That includes a drain in progress, because a load balancer must not close the connections before the node
-    has
-    /// sent its last responses.
+    /// has sent its last responses.
     public Verdict admission() {
         return serving(departure.isFinal());
     }
