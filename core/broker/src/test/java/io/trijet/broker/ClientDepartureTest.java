@@ -9,6 +9,7 @@ import io.trijet.cluster.config.PublicAddress;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.body.Heartbeat;
+import io.trijet.protocol.message.MessageProperties;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.mode.ReplicationFactory;
 import java.time.Duration;
@@ -99,6 +100,11 @@ final class ClientDepartureTest {
         var node = cluster.node(0).broker();
         var statuses = new LinkedHashSet<HealthChecks.Status>();
         var servings = new LinkedHashSet<Boolean>();
+
+        long stallEndNanos = cluster.world.nanos() + Duration.ofMillis(900).toNanos();
+        for (var each : cluster.nodes) each.machine.disk().faults().stallUntil(stallEndNanos);
+        new TestClient(cluster, cluster.node(0)).sendMessage("T", 0, "not fsynced yet", MessageProperties.NONE);
+        cluster.pass(Duration.ofMillis(10));
 
         node.drain(() -> {});
         cluster.until(() -> {
