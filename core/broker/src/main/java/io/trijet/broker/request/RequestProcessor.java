@@ -190,7 +190,15 @@ public final class RequestProcessor {
         if (request.content() instanceof Request.Pull) pulledNanos = request.arrivedNanos();
         var rejection = handlers.rejection(request);
         if (rejection.isPresent()) exchange.answer(rejection.get());
+        else if (IndexReads.mustWait(request.content(), leadership.unindexedBytes())) handleWhenIndexed(exchange);
         else handlers.handle(request.content(), exchange);
+    }
+
+    private void handleWhenIndexed(Exchange exchange) {
+        var request = exchange.request();
+        Runnable handle = () -> handlers.handle(request.content(), exchange);
+        Runnable reject = () -> exchange.answer(leadership.notLeader());
+        exchange.await(leadership::whenIndexed, handle, request.command().needsLeader() ? reject : handle);
     }
 
     private boolean leadsAndServes() {
