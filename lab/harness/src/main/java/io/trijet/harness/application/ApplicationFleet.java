@@ -31,7 +31,7 @@ public final class ApplicationFleet implements AutoCloseable {
 
     private static final Duration STARTS_WITHIN = Duration.ofMinutes(2);
     private static final Duration WORKING_DELAY = Duration.ofSeconds(1);
-    private static final Duration LOST_AFTER = Duration.ofSeconds(65);
+    private static final long LOST_AFTER_MICROS = RunTimeline.Nature.UNPROMISED.limitMicros();
     private static final Duration START_POLL = Duration.ofMillis(100);
     private static final Duration POLL = Duration.ofMillis(500);
 
@@ -194,7 +194,7 @@ public final class ApplicationFleet implements AutoCloseable {
     public Set<String> behind(Duration tolerated) throws ClusterException {
         return judge(wait -> !wait.isOver()).stream()
                 .filter(wait -> wait.countedMicros() > TimeUnit.MICROSECONDS.convert(tolerated))
-                .filter(wait -> wait.countedMicros() < TimeUnit.MICROSECONDS.convert(LOST_AFTER))
+                .filter(wait -> wait.countedMicros() < LOST_AFTER_MICROS)
                 .map(wait -> wait.waited().role().client())
                 .collect(Collectors.toCollection(TreeSet::new));
     }

@@ -10,6 +10,7 @@ import io.trijet.harness.cluster.SecurityOptions;
 import io.trijet.harness.cluster.TemporaryPlace;
 import io.trijet.harness.day.DayOptions;
 import io.trijet.harness.day.DayRun;
+import io.trijet.harness.day.UpgradeBuilds;
 import io.trijet.harness.fault.FaultKind;
 import io.trijet.harness.machine.Prerequisite;
 import io.trijet.harness.peer.OldClient;
@@ -163,7 +164,7 @@ public final class ChaosCommand implements Callable<Integer> {
         if (minutes < 1 || minutes > MAX_MINUTES)
             throw usage("--minutes must be 1 to " + MAX_MINUTES + ", was " + minutes);
         if (seed.isPresent() && !random && !day) throw usage("--seed belongs to --random or --day");
-        if (dayOptions.areGiven() && !day) throw usage("--length and --events belong to --day");
+        if (dayOptions.areGiven() && !day) throw usage("--length, --events and --upgrade-from belong to --day");
     }
 
     private static Failure usage(String what) {
@@ -191,7 +192,7 @@ public final class ChaosCommand implements Callable<Integer> {
         return seed.orElseGet(() -> (long) new SecureRandom().nextInt(1_000_000));
     }
 
-    private int runDay() throws Failure, InterruptedException {
+    private int runDay() throws Failure, IOException, InterruptedException {
         if (mode != ClusterMode.RAFT) throw usage("--day needs mode raft");
         for (var option : List.of("--minutes", "--server", "--report", "--users", "--tls"))
             if (command.commandLine().getParseResult().hasMatchedOption(option))
@@ -199,7 +200,11 @@ public final class ChaosCommand implements Callable<Integer> {
         var events = Failure.checked(dayOptions::events, HINT);
         if (!Prerequisite.HAPROXY.isMet())
             throw new Failure(ExitCode.CONFIGURATION, "--day needs " + Prerequisite.HAPROXY.text(), "");
-        var setup = new DayRun.Setup(firstSeed(), events, place.path(), PeerOption.jars(OldClient.JARS, output));
+        var commit = dayOptions.upgradeFrom();
+        var builds =
+                commit.isPresent() ? Optional.of(UpgradeBuilds.from(commit.get())) : Optional.<UpgradeBuilds>empty();
+        var setup =
+                new DayRun.Setup(firstSeed(), events, builds, place.path(), PeerOption.jars(OldClient.JARS, output));
         var result = DayRun.run(setup, output::report);
         output.print(result, result::toText);
         return result.hasPassed() ? ExitCode.DONE : ExitCode.NO;

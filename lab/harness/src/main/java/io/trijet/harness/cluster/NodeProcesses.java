@@ -19,10 +19,10 @@ import java.util.function.Predicate;
 public final class NodeProcesses implements Watchdog.Nodes, AutoCloseable {
     private static final Duration PORT_RELEASE_TIMEOUT = Duration.ofSeconds(10);
 
-    private final NodeCommand command;
     private final Predicate<NodeProcess> isWatched;
     private final NodeApiClient http = new NodeApiClient();
     private final Map<String, NodeProcess> processes = new ConcurrentSkipListMap<>();
+    private volatile NodeCommand command;
 
     /// Creates an empty set of processes. `isWatched` selects those that a watchdog may kill if they hang.
     public NodeProcesses(NodeCommand command, Predicate<NodeProcess> isWatched) {
@@ -32,6 +32,11 @@ public final class NodeProcesses implements Watchdog.Nodes, AutoCloseable {
 
     public NodeCommand command() {
         return command;
+    }
+
+    /// Makes nodes start with another command from now on. Running nodes keep theirs until they restart.
+    public void install(NodeCommand next) {
+        command = next;
     }
 
     /// Returns the client for the nodes' HTTP API.

@@ -9,6 +9,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -21,12 +22,21 @@ public record OperatorCommands(Supplier<String> nodeUrls, Consumer<String> progr
 
     /// Runs a command, and returns its standard output. Repeats it while it fails, as an operator would.
     public String run(String... words) throws ClusterException, InterruptedException {
+        return run(List.of(words), Set.of(ExitCode.DONE));
+    }
+
+    /// Runs a command like `run`, but also accepts the exit code of a negative result.
+    public String query(String... words) throws ClusterException, InterruptedException {
+        return run(List.of(words), Set.of(ExitCode.DONE, ExitCode.NO));
+    }
+
+    private String run(List<String> words, Set<Integer> accepted) throws ClusterException, InterruptedException {
         var out = new StringWriter();
-        Polling.retry(SUCCEEDS_WITHIN, PAUSE, () -> runOnce(List.of(words), out));
+        Polling.retry(SUCCEEDS_WITHIN, PAUSE, () -> runOnce(words, accepted, out));
         return out.toString();
     }
 
-    private void runOnce(List<String> words, StringWriter out) throws ClusterException {
+    private void runOnce(List<String> words, Set<Integer> accepted, StringWriter out) throws ClusterException {
         out.getBuffer().setLength(0);
         var err = new StringWriter();
         int code = CommandLineProgram.parserOf(Main.class)
@@ -34,7 +44,7 @@ public record OperatorCommands(Supplier<String> nodeUrls, Consumer<String> progr
                 .setErr(new PrintWriter(err, true))
                 .execute(Stream.concat(words.stream(), Stream.of("--node-urls", nodeUrls.get()))
                         .toArray(String[]::new));
-        if (code == ExitCode.DONE) return;
+        if (accepted.contains(code)) return;
         var what = "trijet " + String.join(" ", words) + " exited with " + code + ": " + (err + " " + out).strip();
         progress.accept(what);
         throw new ClusterException(what, "");

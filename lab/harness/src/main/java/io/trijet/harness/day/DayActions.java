@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 
 /// Carries out the events of a day. The seed chooses the nodes and processes. Single-threaded.
@@ -39,23 +40,33 @@ final class DayActions {
     private final DayCluster cluster;
     private final ApplicationFleet fleet;
     private final NewGroups newGroups;
+    private final Optional<DayUpgrade> upgrade;
     private final Random random;
     private final OperatorCommands operator;
     private int newTopicCount;
     private int deletedTopicCount;
     private int queueCount = DayWorkload.QUEUES;
 
-    DayActions(Trial trial, DayCluster cluster, ApplicationFleet fleet, NewGroups newGroups, Random random) {
+    DayActions(
+            Trial trial,
+            DayCluster cluster,
+            ApplicationFleet fleet,
+            NewGroups newGroups,
+            Optional<DayUpgrade> upgrade,
+            Random random) {
         this.trial = trial;
         this.cluster = cluster;
         this.fleet = fleet;
         this.newGroups = newGroups;
+        this.upgrade = upgrade;
         this.random = random;
         operator = cluster.operator();
     }
 
     void play(DayEvent event) throws Failure, IOException, InterruptedException {
         switch (event) {
+            case UPGRADE -> upgrade.orElseThrow().replaceNodes();
+            case FINISH_UPGRADE -> upgrade.orElseThrow().finish();
             case QUIET -> trial.hold(QUIET);
             case KILL -> inject(FaultKind.KILL, 5);
             case HANG -> inject(FaultKind.PAUSE, 8);

@@ -75,6 +75,22 @@ final class DayCluster implements AutoCloseable {
         return reports;
     }
 
+    /// Waits until every member uses the newest feature level that it supports.
+    void awaitNewestFeatureLevel() throws ClusterException, InterruptedException {
+        if (Polling.until(SETTLES_WITHIN, POLL, this::isAtNewestFeatureLevel)) return;
+        var levels = reports().stream()
+                .map(report -> report.featureLevel() + " of " + report.newestFeatureLevel())
+                .toList();
+        throw new ClusterException(
+                "not all " + members.size() + " nodes are at their newest feature level; they report " + levels, "");
+    }
+
+    private boolean isAtNewestFeatureLevel() throws InterruptedException {
+        var reports = reports();
+        return reports.size() == members.size()
+                && reports.stream().allMatch(report -> report.featureLevel() == report.newestFeatureLevel());
+    }
+
     /// Returns whether retention has deleted the beginning of every replica's log.
     boolean areLogsCut() throws InterruptedException {
         var reports = reports();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.day;
 
+import io.trijet.harness.cluster.ClusterException;
 import io.trijet.harness.cluster.DeduplicationCounts;
 import io.trijet.harness.ledger.ClientLedger;
 import io.trijet.harness.ledger.LedgerEntry;
@@ -13,19 +14,31 @@ import java.util.List;
 /// Watches a day's topics with deduplication. It reads the nodes' counters between events, so that a check without an
 /// answer excuses a second copy only in its own event. Single-threaded.
 final class DayDeduplication {
+    private static final long NEVER = Long.MAX_VALUE;
+
     private final DayCluster cluster;
     private final List<String> topics;
     private final List<CopyJudge.Unanswered> excuses = new ArrayList<>();
     private DeduplicationCounts counts = DeduplicationCounts.NONE;
     private long readMicros;
+    /// When the topics got deduplication, or `NEVER` if they do not have it yet.
+    private long fromMicros;
 
-    DayDeduplication(DayCluster cluster, List<String> topics) {
+    /// If `isDeferred`, the topics have no deduplication until `switchOn`.
+    DayDeduplication(DayCluster cluster, List<String> topics, boolean isDeferred) {
         this.cluster = cluster;
         this.topics = topics;
+        fromMicros = isDeferred ? NEVER : 0;
     }
 
     boolean covers(String topic) {
-        return topics.contains(topic);
+        return fromMicros != NEVER && topics.contains(topic);
+    }
+
+    /// Gives the existing topics deduplication.
+    void switchOn() throws ClusterException, InterruptedException {
+        for (var topic : topics) cluster.operator().run("topic", "create", topic, "--deduplicate");
+        fromMicros = LedgerEntry.nowMicros();
     }
 
     /// Reads the counters, and returns their increase since the last reading.
@@ -43,11 +56,11 @@ final class DayDeduplication {
     List<PromiseBreach> breaches(ClientLedger ledger) {
         var all = new ArrayList<>(excuses);
         all.add(new CopyJudge.Unanswered(readMicros, Long.MAX_VALUE, Long.MAX_VALUE));
-        return new CopyJudge(ledger, topics).breaches(all);
+        return new CopyJudge(ledger, topics, fromMicros).breaches(all);
     }
 
     DayResult.Deduplication result(ClientLedger ledger) {
-        var judge = new CopyJudge(ledger, topics);
+        var judge = new CopyJudge(ledger, topics, fromMicros);
         return new DayResult.Deduplication(topics, judge.judgedCount(), judge.secondCopyCount(), counts);
     }
 }

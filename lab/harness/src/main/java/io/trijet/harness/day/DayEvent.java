@@ -10,9 +10,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
 
-/// The events of a day. Those from `MOVE_NODE` on change the cluster for good, so they come last, once, and in this
-/// order.
+/// The events of a day. The two steps of an upgrade come first, once, and together. Those from `MOVE_NODE` on change
+/// the cluster for good, so they come last, once, and in this order.
 public enum DayEvent {
+    /// Its limit depends on the old feature level: see `DayUpgrade.nature`.
+    UPGRADE(Nature.PLANNED),
+    FINISH_UPGRADE(Nature.PLANNED),
     QUIET(Nature.PLANNED),
     KILL(Nature.CLUSTER_FAULT),
     HANG(Nature.CLUSTER_FAULT),
@@ -48,6 +51,10 @@ public enum DayEvent {
         return nature;
     }
 
+    boolean isUpgradeStep() {
+        return this == UPGRADE || this == FINISH_UPGRADE;
+    }
+
     boolean isLasting() {
         return compareTo(MOVE_NODE) >= 0;
     }
@@ -63,10 +70,12 @@ public enum DayEvent {
         var events = new ArrayList<DayEvent>();
         var lasting = EnumSet.noneOf(DayEvent.class);
         for (var event : wanted) {
+            if (event.isUpgradeStep()) continue;
             (event.isLasting() ? lasting : events).add(event);
             event.prerequisite().ifPresent(lasting::add);
         }
         Collections.shuffle(events, random);
+        if (wanted.stream().anyMatch(DayEvent::isUpgradeStep)) events.addAll(0, List.of(UPGRADE, FINISH_UPGRADE));
         events.addAll(lasting);
         return events;
     }

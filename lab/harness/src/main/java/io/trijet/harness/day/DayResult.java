@@ -7,16 +7,32 @@ import io.trijet.harness.cluster.DeduplicationCounts;
 import io.trijet.harness.promise.PromiseVerdict;
 import io.trijet.harness.promise.VerdictText;
 import java.util.List;
+import java.util.Optional;
 
 /// The result of a day. Its JSON is the output of `trijet chaos --day -o json`. `unfinished` says why the day ended
-/// early, and is empty if it did not.
+/// early, and is empty if it did not. `upgrade` is present if the nodes started with an earlier build.
 public record DayResult(
         long seed,
         String remotingClients,
         String unfinished,
         String logs,
+        Optional<Upgrade> upgrade,
         Deduplication deduplication,
         @JsonUnwrapped PromiseVerdict verdict) {
+    /// The versions and feature levels that the nodes reported first and last.
+    public record Upgrade(
+            String commit,
+            List<String> fromVersions,
+            int fromFeatureLevel,
+            List<String> toVersions,
+            int toFeatureLevel) {
+        String toText() {
+            return "upgrade from " + commit + ": " + String.join(" and ", fromVersions) + " at feature level "
+                    + fromFeatureLevel + " to " + String.join(" and ", toVersions) + " at feature level "
+                    + toFeatureLevel + "\n";
+        }
+    }
+
     /// The topics with deduplication, the number of their `messages` that were judged, the second copies of those
     /// (excused or not), and the nodes' counters.
     public record Deduplication(List<String> topics, long messages, long secondCopies, DeduplicationCounts counts) {
@@ -37,6 +53,7 @@ public record DayResult(
                 + VerdictText.delays(verdict.events())
                 + VerdictText.excused(verdict.excused())
                 + "\n"
+                + upgrade.map(Upgrade::toText).orElse("")
                 + deduplication.toText()
                 + VerdictText.violations(verdict.violations())
                 + (unfinished.isEmpty() ? "" : "NOT FINISHED: " + unfinished + "\n")

@@ -53,17 +53,30 @@ public final class DayRun {
     private final Trial trial;
     private final DayCluster cluster;
     private final ApplicationFleet fleet;
+    private final Optional<DayUpgrade> upgrade;
     private final DayDeduplication deduplication;
     private final List<PromiseBreach> breaches = new ArrayList<>();
 
-    /// What a day needs. Its cluster and its logs are in subdirectories of `directory`.
-    public record Setup(long seed, List<DayEvent> events, Path directory, Path oldClientJars) {}
+    /// What a day needs. Its cluster and its logs are in subdirectories of `directory`. It has `builds` exactly
+    /// if its events include an upgrade.
+    public record Setup(
+            long seed, List<DayEvent> events, Optional<UpgradeBuilds> builds, Path directory, Path oldClientJars) {
+        public Setup {
+            assert builds.isPresent() == events.stream().anyMatch(DayEvent::isUpgradeStep) : events;
+        }
+    }
 
-    private DayRun(Trial trial, DayCluster cluster, ApplicationFleet fleet, long seed) {
+    private DayRun(Trial trial, DayCluster cluster, ApplicationFleet fleet, Setup setup)
+            throws ClusterException, InterruptedException {
         this.trial = trial;
         this.cluster = cluster;
         this.fleet = fleet;
-        deduplication = new DayDeduplication(cluster, DayWorkload.deduplicatedTopics(seed));
+        upgrade = setup.builds().isPresent()
+                ? Optional.of(new DayUpgrade(trial, cluster, setup.builds().get()))
+                : Optional.empty();
+        // The earlier build may lack deduplication.
+        deduplication =
+                new DayDeduplication(cluster, DayWorkload.deduplicatedTopics(setup.seed()), upgrade.isPresent());
     }
 
     public static DayResult run(Setup setup, Consumer<String> progress) throws Failure, InterruptedException {
@@ -85,7 +98,10 @@ public final class DayRun {
                 TemporaryCluster.place(setup.directory(), "trijet-day-"),
                 settings,
                 true,
-                NodeCommand.ofThisProcess().withQuickCompiler());
+                setup.builds()
+                        .map(UpgradeBuilds::oldNodes)
+                        .orElseGet(NodeCommand::ofThisProcess)
+                        .withQuickCompiler());
     }
 
     private static DayResult run(Trial trial, Setup setup, DayPorts ports, List<DayEvent> events, Random random)
@@ -102,7 +118,7 @@ public final class DayRun {
                 Optional.of(setup.oldClientJars()));
         try (var cluster = new DayCluster(trial, ports);
                 var fleet = ApplicationFleet.launch(launch, PROCESSES_PER_GROUP)) {
-            var day = new DayRun(trial, cluster, fleet, setup.seed());
+            var day = new DayRun(trial, cluster, fleet, setup);
             var unfinished = day.play(events, random);
             day.breaches.addAll(day.deduplication.breaches(fleet.read()));
             return new DayResult(
@@ -110,6 +126,7 @@ public final class DayRun {
                     launch.versions(),
                     unfinished,
                     logs.toString(),
+                    day.upgrade.map(DayUpgrade::result),
                     day.deduplication.result(fleet.read()),
                     fleet.verdict(day.breaches));
         }
@@ -119,7 +136,7 @@ public final class DayRun {
     private String play(List<DayEvent> events, Random random)
             throws ClusterException, IOException, InterruptedException {
         var newGroups = new NewGroups(trial, fleet, events);
-        var actions = new DayActions(trial, cluster, fleet, newGroups, random);
+        var actions = new DayActions(trial, cluster, fleet, newGroups, upgrade, random);
         try {
             morning(events, newGroups);
             for (int i = 0; i < events.size() && cluster.exited().isEmpty(); i++) {
@@ -161,8 +178,10 @@ public final class DayRun {
     }
 
     private void play(DayEvent event, DayActions actions) throws Failure, IOException, InterruptedException {
-        var period = begin(event.toString(), event.nature());
+        var nature = event == DayEvent.UPGRADE ? upgrade.orElseThrow().nature() : event.nature();
+        var period = begin(event.toString(), nature);
         actions.play(event);
+        if (event == DayEvent.FINISH_UPGRADE) deduplication.switchOn();
         cluster.awaitSettled();
         long leftMicros = period.fromMicros() + period.nature().limitMicros() - LedgerEntry.nowMicros();
         trial.hold(Collections.max(List.of(AFTERMATH, Duration.of(leftMicros, ChronoUnit.MICROS))));
@@ -199,5 +218,6 @@ public final class DayRun {
         var _ = deduplication.read();
         trial.log().note("comparing group describe with the ledger");
         breaches.addAll(new GroupAccounts(cluster.operator(), fleet).differences());
+        if (upgrade.isPresent()) upgrade.get().requireFinished();
     }
 }

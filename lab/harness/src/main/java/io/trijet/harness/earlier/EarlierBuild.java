@@ -40,16 +40,30 @@ public record EarlierBuild(Path directory, String commit) {
         return new EarlierBuild(directory, commit);
     }
 
+    /// Builds the commit, unless an earlier run did. Returns the command that starts its nodes with its own JVM
+    /// options. It creates no AOT caches, which take minutes.
+    public NodeCommand nodes() throws Failure, InterruptedException {
+        return nodesIn(home());
+    }
+
     /// Builds the commit and trains its AOT caches, unless an earlier run did. Returns the command that starts its
     /// nodes with its own JVM options.
     public NodeCommand trainedNodes() throws Failure, InterruptedException {
         build();
-        var home = directory.resolve(build("--where"));
+        var home = home();
         if (!Files.exists(home.resolve("server.aot")))
             throw new Failure(
                     ExitCode.CONFIGURATION,
                     "found no trained build of " + commit,
                     "choose a commit that has './trijet build --where', or delete " + directory + " and retry");
+        return nodesIn(home);
+    }
+
+    private Path home() throws Failure, InterruptedException {
+        return directory.resolve(build("--where"));
+    }
+
+    private static NodeCommand nodesIn(Path home) {
         return NodeCommand.ofBuild(home.resolve("server.args"));
     }
 

@@ -14,8 +14,9 @@ import java.util.List;
 /// Finds the messages that topics with deduplication have stored twice without an excuse. Pure.
 ///
 /// Copies count only if they have one message id, because a version 5 client gives a new one to each call of the
-/// application. Transactional messages are exempt.
-public record CopyJudge(ClientLedger ledger, Collection<String> topics) {
+/// application. Transactional messages are exempt, and so are those whose sending began before `fromMicros`, when
+/// the topics got deduplication.
+public record CopyJudge(ClientLedger ledger, Collection<String> topics, long fromMicros) {
     /// Between these times, the nodes stored `count` sends whose check had no answer. Each excuses one second copy.
     public record Unanswered(long fromMicros, long toMicros, long count) {
         /// Returns whether the time overlaps the sending of the message.
@@ -57,6 +58,7 @@ public record CopyJudge(ClientLedger ledger, Collection<String> topics) {
         return topics.stream()
                 .flatMap(topic -> ledger.messages(topic).stream())
                 .filter(message -> message.producer().kind() != ClientKind.TRANSACTION_PRODUCER)
+                .filter(message -> message.begunMicros() >= fromMicros)
                 .sorted(Comparator.comparingLong(LedgerMessage::begunMicros))
                 .toList();
     }

@@ -23,12 +23,22 @@ public final class RunTimeline {
         /// A node or a link fails.
         CLUSTER_FAULT(Duration.ofSeconds(10)),
         /// An application's process dies.
-        CLIENT_FAULT(Duration.ofSeconds(10));
+        CLIENT_FAULT(Duration.ofSeconds(10)),
+        /// A planned action at a feature level for which no delay is promised. The limit is the time after which a
+        /// message counts as lost.
+        UNPROMISED(Duration.ofSeconds(65));
+
+        /// The feature level that the promise of `docs/failover.md` needs.
+        private static final int PROMISED_FROM_LEVEL = 6;
 
         private final Duration limit;
 
         Nature(Duration limit) {
             this.limit = limit;
+        }
+
+        public static Nature ofPlannedActionAt(int featureLevel) {
+            return featureLevel < PROMISED_FROM_LEVEL ? UNPROMISED : PLANNED;
         }
 
         public long limitMicros() {

@@ -19,6 +19,8 @@ final class ChaosCommandTest {
                 "--day --tls | --tls does not apply",
                 "--day --length short --events cut-link | not both",
                 "--ci --events kill | belong to --day",
+                "--ci --upgrade-from HEAD | belong to --day",
+                "--day --events upgrade | need --upgrade-from",
                 "--ci --seed 1 | --seed belongs to"
             })
     void an_option_that_would_be_ignored_is_rejected(String line, String message) {

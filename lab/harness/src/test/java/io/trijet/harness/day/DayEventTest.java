@@ -4,6 +4,7 @@ package io.trijet.harness.day;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.harness.ledger.ClientRole;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,17 @@ final class DayEventTest {
 
         assertThat(DayEvent.schedule(wanted, new Random(1)))
                 .containsExactly(DayEvent.KILL, DayEvent.KILL, DayEvent.ADD_NODE, DayEvent.REMOVE_NODE);
+    }
+
+    @Test
+    void an_upgrade_comes_first_and_once_and_keeps_the_seeds_order_of_the_other_events() {
+        var others = List.of(DayEvent.ADD_NODE, DayEvent.KILL, DayEvent.HANG, DayEvent.DRAIN, DayEvent.CRASH);
+        var wanted = new ArrayList<>(others);
+        wanted.addAll(2, List.of(DayEvent.UPGRADE, DayEvent.UPGRADE));
+        var expected = new ArrayList<>(List.of(DayEvent.UPGRADE, DayEvent.FINISH_UPGRADE));
+        expected.addAll(DayEvent.schedule(others, new Random(1)));
+
+        assertThat(DayEvent.schedule(wanted, new Random(1))).isEqualTo(expected);
     }
 
     @Test

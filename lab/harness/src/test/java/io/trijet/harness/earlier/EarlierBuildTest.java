@@ -107,6 +107,15 @@ final class EarlierBuildTest {
     }
 
     @Test
+    void untrained_nodes_need_only_the_build() throws Exception {
+        var earlier = earlier("HEAD");
+        var script = "#!/bin/sh\n[ \"$*\" = 'build --where' ] && echo '" + home + "'\n";
+        Files.writeString(earlier.directory().resolve("trijet"), script);
+
+        assertThat(earlier.nodes().jvmArguments()).startsWith("@" + home.resolve("server.args"));
+    }
+
+    @Test
     void an_unknown_commit_is_rejected() {
         assertThatThrownBy(() -> earlier("nowhere"))
                 .isInstanceOf(Failure.class)

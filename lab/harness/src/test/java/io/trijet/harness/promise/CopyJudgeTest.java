@@ -26,7 +26,7 @@ final class CopyJudgeTest {
     }
 
     private List<PromiseBreach> breaches(Unanswered... excuses) {
-        return new CopyJudge(script.ledger, List.of(LedgerScript.TOPIC)).breaches(List.of(excuses));
+        return new CopyJudge(script.ledger, List.of(LedgerScript.TOPIC), 0).breaches(List.of(excuses));
     }
 
     @Test
@@ -37,7 +37,7 @@ final class CopyJudgeTest {
             assertThat(breach.kind()).isEqualTo(PromiseBreach.Kind.STORED_TWICE);
             assertThat(breach.detail()).contains("k-0", "broker-a/0@1", "broker-b/0@1");
         });
-        assertThat(new CopyJudge(script.ledger, List.of("other")).breaches(List.of()))
+        assertThat(new CopyJudge(script.ledger, List.of("other"), 0).breaches(List.of()))
                 .isEmpty();
     }
 
@@ -64,6 +64,16 @@ final class CopyJudgeTest {
         assertThat(breaches(new Unanswered(micros(10), micros(20), 9)))
                 .extracting(PromiseBreach::micros)
                 .containsExactly(micros(1), micros(21));
+    }
+
+    @Test
+    void a_send_that_began_before_the_topic_got_deduplication_may_be_stored_twice() {
+        storeTwice("k-0", 1);
+        storeTwice("k-1", 2);
+
+        assertThat(new CopyJudge(script.ledger, List.of(LedgerScript.TOPIC), micros(2)).breaches(List.of()))
+                .extracting(PromiseBreach::micros)
+                .containsExactly(micros(2));
     }
 
     @Test

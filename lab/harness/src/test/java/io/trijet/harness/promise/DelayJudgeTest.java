@@ -28,6 +28,19 @@ final class DelayJudgeTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"5, 166", "6, 104"})
+    void an_upgrade_has_the_limit_of_a_planned_action_from_feature_level_6_on(int featureLevel, double deadline) {
+        assertDeadline(
+                () -> {
+                    var script = new LedgerScript(ClientLibrary.JAVA_5, ClientKind.PUSH);
+                    script.period("upgrade", Nature.ofPlannedActionAt(featureLevel), 100);
+                    return script;
+                },
+                101,
+                deadline);
+    }
+
     /// Returns a script in which something happens at 100 s, and a planned action at 112 s.
     private static LedgerScript after(String event, ClientLibrary library, ClientKind kind) {
         var day = new LedgerScript(library, kind);
