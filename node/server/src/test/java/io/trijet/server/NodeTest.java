@@ -520,7 +520,7 @@ class NodeTest {
     /// `option httpchk /health/ready` of HAProxy.
     @ParameterizedTest
     @ValueSource(strings = {"/health/live", "/health/ready"})
-    void a_probe_may_ask_with_options(String path) throws Exception {
+    void a_health_route_answers_the_options_method_like_get(String path) throws Exception {
         var probe = HttpRequest.newBuilder(uri(path)).method("OPTIONS", BodyPublishers.noBody());
         assertThat(client.send(probe.build(), BodyHandlers.ofString()).statusCode())
                 .isEqualTo(get(path).statusCode())

@@ -108,7 +108,7 @@ final class MessageLinesTest {
     }
 
     @Test
-    void a_body_cannot_leave_its_line() {
+    void line_breaks_and_control_characters_in_a_body_are_escaped() {
         assertThat(MessagePrinter.text(MessagePrinter.line(message(HOSTILE))))
                 .endsWith("  a\\u001b[2Jb\\u0085\\u009b31m\\u2028\\u202e\\u000ac");
     }

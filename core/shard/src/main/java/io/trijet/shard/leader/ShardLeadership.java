@@ -30,8 +30,8 @@ public final class ShardLeadership {
 
     private final ArrayDeque<PendingCheck> queries = new ArrayDeque<>();
 
-    /// A read that is waiting for indexing to catch up. `position` is its read index: the high watermark at the moment
-    /// when it began to wait, in `term`.
+    /// A linearizable read (`whenCertain`) that is waiting for indexing to catch up. `position` is its read index:
+    /// the high watermark at the moment when this node confirmed that it leads in `term`.
     private record PendingCheck(long term, long position, Runnable then, Runnable otherwise) {}
 
     /// Creates the instance. `indexedEnd` supplies the position that every index has reached.
@@ -101,21 +101,15 @@ public final class ShardLeadership {
     /// acknowledged before they are indexed. Runs `otherwise` if this node is not the leader or loses leadership
     /// first.
     public void whenCertain(Runnable then, Runnable otherwise) {
-        replication.confirmLead(() -> whenIndexed(then, otherwise), otherwise);
+        replication.confirmLead(
+                () -> {
+                    queries.add(new PendingCheck(term(), replication.safeEnd(), then, otherwise));
+                    completeChecks();
+                },
+                otherwise);
     }
 
-    /// Like `whenCertain`, but only for the records that this node knows to be committed, so it asks no other node.
-    public void whenIndexed(Runnable then, Runnable otherwise) {
-        queries.add(new PendingCheck(term(), replication.safeEnd(), then, otherwise));
-        completeChecks();
-    }
-
-    /// Returns the size of the committed log that is not indexed yet, or 0 unless this node is the leader.
-    public long unindexedBytes() {
-        return appender.isLeading() ? Math.max(0, replication.safeEnd() - indexedEnd.getAsLong()) : 0;
-    }
-
-    /// Completes the waiting `whenIndexed` calls for which indexing has caught up, and fails those whose leadership
+    /// Completes the waiting `whenCertain` calls for which indexing has caught up, and fails those whose leadership
     /// has ended. Called when the indexes advance or leadership changes.
     public void completeChecks() {
         for (var first = queries.peek(); first != null; first = queries.peek()) {

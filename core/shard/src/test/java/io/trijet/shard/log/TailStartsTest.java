@@ -68,7 +68,7 @@ final class TailStartsTest {
     }
 
     @Test
-    void starts_that_another_term_has_replaced_do_not_count() {
+    void topic_starts_in_a_truncated_tail_no_longer_keep_messages() {
         withLog((log, tail) -> {
             begin(log, 200, Map.of("audit", 100L));
             assertThat(tail.mayKeepMore(200, NO_TOPICS)).isTrue();

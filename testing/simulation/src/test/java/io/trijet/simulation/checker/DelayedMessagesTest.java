@@ -69,7 +69,7 @@ final class DelayedMessagesTest {
     }
 
     @Test
-    void a_message_may_still_wait_only_if_its_own_leader_was_ahead_when_it_was_sent() {
+    void an_undelivered_message_is_excused_only_if_its_leaders_clock_was_ahead_at_the_send() {
         waits();
         wrongClock("broker-b", 900, 60_000);
         wrongClock("broker-a", 1_011, 60_000);
