@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.follower;
 
-import io.trijet.consensus.SnapshotRule;
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.DiskPurpose;
 import io.trijet.environment.Job;
@@ -12,8 +11,6 @@ import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.member.MemberParts;
 import io.trijet.replication.member.ReplicaContext;
 import io.trijet.replication.snapshot.SnapshotReceiver;
-import io.trijet.replication.state.HardStateStore;
-import io.trijet.replication.wire.LogOutlines;
 import io.trijet.replication.wire.MemberCodec;
 import io.trijet.replication.wire.MemberMessage.Align;
 import io.trijet.replication.wire.MemberMessage.Aligned;
@@ -26,7 +23,6 @@ import io.trijet.replication.wire.MemberMessage.Outcome;
 import io.trijet.replication.wire.MemberMessage.SnapshotReceived;
 import io.trijet.storage.DataDirectory;
 import io.trijet.storage.LogPoint;
-import io.trijet.storage.Spool;
 import io.trijet.storage.TermStart;
 import io.trijet.storage.record.CorruptRecordException;
 import java.io.IOException;
@@ -52,6 +48,7 @@ public final class AppendReceiver {
     private final ReplicaContext context;
     private final SnapshotReceiver snapshot;
     private final FullLogRelief relief;
+    private final SnapshotIntake intake;
     private final Scope scope;
     private final Job aligning;
     private final CatchUpRounds catchUp = new CatchUpRounds();
@@ -82,6 +79,7 @@ public final class AppendReceiver {
         this.snapshot = new SnapshotReceiver(
                 parts.config().limits().checkpointBytes(), parts.store().newSpool(parts.tuning()));
         relief = new FullLogRelief(from, parts, context);
+        intake = new SnapshotIntake(from, parts, context, snapshot, relief);
         scope = Scope.on(parent);
         scope.whenClosed(this::release);
         aligning = parts.local().job(scope, "aligning the log", () -> repeat(Objects.requireNonNull(waiting)));
@@ -167,7 +165,7 @@ public final class AppendReceiver {
         learnSafeEnd(align.safeEnd());
     }
 
-    /// Returns true if a truncation or snapshot must be postponed for lack of disk space. Even a truncation needs
+    /// Returns true if a truncation must be postponed for lack of disk space. Even a truncation needs
     /// space, to save the removed records in `diverged/` and to rewrite indexes. The leader gets no response, and
     /// retries later.
     private boolean mustWaitForRoom(long bytes) throws IOException {
@@ -388,38 +386,12 @@ public final class AppendReceiver {
             respond(Outcome.DONE);
             return;
         }
-        if (isForThisLog(piece)) take(piece);
+        if (intake.isForThisLog(piece)) take(piece);
         else context.send(from, new Aligned(term, piece.link(), Outcome.AGAIN, 0, 0, 0));
     }
 
-    private boolean isForThisLog(InstallSnapshot piece) {
-        var sender = context.stateOf(from).map(LogOutlines::of);
-        if (sender.isEmpty()) return false;
-        var log = parts.local().log();
-        var offer = new SnapshotRule.Offer(
-                piece.at().position(), piece.stateAt().position(), sender.get().history());
-        // The sender sees only the latest terms, and would repeat a snapshot that older ones make unnecessary.
-        var history = LogOutlines.reportedHistory(log);
-        return SnapshotRule.fits(
-                offer,
-                history,
-                log.lastPoint().equals(piece.at()),
-                parts.local().safeEnd());
-    }
-
     private void take(InstallSnapshot piece) throws IOException {
-        // A large snapshot is spooled while it arrives, and again while its file is written.
-        long spoolBytes = Spool.diskBytes(piece.total(), parts.tuning());
-        long usedBytes = Spool.diskBytes(snapshotBytes(), parts.tuning());
-        long neededBytes = piece.total() + 2 * spoolBytes - usedBytes;
-        boolean replacesLog = piece.at().position() > parts.local().log().end();
-        // A small snapshot that replaces the whole log frees space, so it may use the reserve that the log has left.
-        boolean fitsReserve =
-                spoolBytes == 0 && replacesLog && parts.local().log().hasRoom(DiskPurpose.SNAPSHOT, neededBytes);
-        if (!fitsReserve && mustWaitForRoom(neededBytes)) {
-            if (replacesLog) relief.snapshotPutOff(neededBytes);
-            return;
-        }
+        if (intake.mustWaitForRoom(piece)) return;
         if (piece.link() != link || awaitsSnapshot) {
             link = piece.link();
             isAligned = false;
@@ -431,30 +403,23 @@ public final class AppendReceiver {
                 context.send(from, new SnapshotReceived(term, link, offset));
             case SnapshotReceiver.Taken.Rejected(var why) -> reject(why);
             case SnapshotReceiver.Taken.Whole(var whole) -> {
-                if (isOvertaken(whole.at())) {
+                if (intake.isOvertaken(whole.at())) {
                     respond(Outcome.AGAIN);
                     return;
                 }
                 if (!mayDiscard(whole.at().position(), piece.lossy())) return;
-                if (!keepsUnshared(whole.at())) {
+                if (!intake.tryInstall(whole)) {
                     // The received chunks were discarded, so the leader's retransmission restarts
                     // the snapshot.
                     awaitsSnapshot = true;
                     return;
                 }
-                adopt(whole);
                 parts.local().clearSuperseded();
                 isAligned = true;
                 reported = 0;
                 respond(Outcome.DONE);
             }
         }
-    }
-
-    private void adopt(HardStateStore.Snapshot whole) throws IOException {
-        if (!parts.local().log().lastPoint().equals(whole.at()))
-            context.beforeLogReset(whole.at().position());
-        parts.local().state().adopt(whole);
     }
 
     /// Ends this receiver before its parent scope closes.
@@ -473,10 +438,6 @@ public final class AppendReceiver {
         }
     }
 
-    private boolean keepsUnshared(LogPoint resumeAt) throws IOException {
-        return parts.local().log().lastPoint().equals(resumeAt) || parts.local().keepUnshared();
-    }
-
     /// Deletes this replica as the leader requests. Ignores a stale request, because the leader may have resumed
     /// replication since.
     void deleteReplica(DeleteReplica order) throws IOException {
@@ -485,21 +446,6 @@ public final class AppendReceiver {
         link = order.link();
         isAligned = false;
         context.deleteReplica();
-    }
-
-    /// Returns true if a received snapshot is obsolete, because this log has already committed past the snapshot's
-    /// starting point. This happens if delayed records arrive after the leader has decided to send the snapshot.
-    private boolean isOvertaken(LogPoint at) throws IOException {
-        var log = parts.local().log();
-        boolean isHeld = SnapshotRule.hasCommittedPast(
-                at.position(), log.startPosition(), parts.local().safeEnd());
-        try {
-            return isHeld
-                    && CachedReads.blocking(() -> log.pointAt(at.position())).equals(at);
-        } catch (CorruptRecordException _) {
-            // No record starts at that position, so the logs differ.
-            return false;
-        }
     }
 
     private void reject(String why) {
