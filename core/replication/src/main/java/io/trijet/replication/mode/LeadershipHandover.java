@@ -97,9 +97,9 @@ final class LeadershipHandover {
             outcome.accept(new TransferOutcome.Transferred(to, raft.term()));
             return;
         }
-        var rejection = rejectionReason(to);
-        if (!rejection.isEmpty()) {
-            outcome.accept(new TransferOutcome.Rejected(rejection));
+        var rejection = rejection(to);
+        if (rejection.isPresent()) {
+            outcome.accept(rejection.get());
             return;
         }
         transfers.begin(to, why, member.clock.nanos(), outcome);
@@ -111,17 +111,23 @@ final class LeadershipHandover {
         }
     }
 
-    private String rejectionReason(NodeId to) {
-        if (member.isEnded() || member.isDraining()) return membership.self() + " is shutting down";
-        if (membership.numberOf(to) < 0) return to + " is not a member; the members are " + membership.members();
-        if (member.detector.yields(to)) return to + " is yielding all leadership: " + member.detector.whyYields(to);
+    private Optional<TransferOutcome.Rejected> rejection(NodeId to) {
+        if (member.isEnded() || member.isDraining()) return rejected(membership.self() + " is shutting down");
+        if (membership.numberOf(to) < 0)
+            return rejected(to + " is not a member; the members are " + membership.members());
+        if (member.detector.yields(to))
+            return rejected(to + " is yielding all leadership: " + member.detector.whyYields(to));
         if (!raft.isLeader())
-            return membership.self() + " is not the leader"
-                    + raft.leader().map(leader -> "; " + leader + " is").orElse(" and knows of none");
+            return rejected(membership.self() + " is not the leader"
+                    + raft.leader().map(leader -> "; " + leader + " is").orElse(" and knows of none"));
         return transfers
                 .to()
-                .map(other -> "a leadership transfer to " + other + " is in progress: retry when it has finished")
-                .orElse("");
+                .flatMap(other ->
+                        rejected("a leadership transfer to " + other + " is in progress: retry when it has finished"));
+    }
+
+    private static Optional<TransferOutcome.Rejected> rejected(String why) {
+        return Optional.of(new TransferOutcome.Rejected(why));
     }
 
     /// Transfers leadership before a shutdown. Runs `then` once the transfer has finished, or is impossible.
