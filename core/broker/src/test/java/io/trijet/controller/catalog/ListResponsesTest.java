@@ -183,6 +183,23 @@ final class ListResponsesTest {
         assertThat(budget.usedBytes(MemoryShare.REQUESTS)).isZero();
     }
 
+    @Test
+    void a_list_that_waits_for_its_turn_is_not_encoded_for_a_client_that_has_gone() {
+        create(RequestCode.UPDATE_AND_CREATE_TOPIC_LIST, "topicConfigList", "topicName");
+        var leader = world.leader();
+        var budget = leader.machine.environment().memory();
+        var staying = world.connect();
+        var leaving = world.connect();
+
+        int first = world.post(leader, staying, RequestCode.GET_ALL_TOPIC_CONFIG, Fields.NONE);
+        world.post(leader, leaving, RequestCode.GET_ALL_TOPIC_CONFIG, Fields.NONE);
+        leader.lane().post(() -> leaving.close("the tool timed out"));
+        assertThat(world.world.runUntil(() -> staying.answer(first).isPresent(), ConsumerWorld.SECOND))
+                .isTrue();
+
+        assertThat(budget.usedBytes(MemoryShare.REQUESTS)).isZero();
+    }
+
     @ParameterizedTest
     @ValueSource(
             ints = {

@@ -12,11 +12,13 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.json.JsonValue;
 import io.trijet.protocol.json.StepwiseEncoder;
 import io.trijet.shard.ShardContext;
+import io.trijet.shard.request.AccountRoom;
 import io.trijet.shard.request.BoundedResponses;
 import io.trijet.shard.request.Charge;
 import io.trijet.shard.request.Exchange;
-import io.trijet.shard.request.RequestMemory;
-import java.util.ArrayDeque;
+import io.trijet.shard.request.WaitQueue;
+import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,10 @@ public final class ListResponses {
     private static final Tunable BYTES_PER_STEP = new Tunable("ListResponses.BYTES_PER_STEP", 256 << 10, 64);
     /// The number of copies of a text that are on the heap when it is finished.
     private static final int COPIES = 2;
+    /// How long a request may wait for its turn. It exceeds the timeouts of all tools.
+    private static final long MAX_WAIT_NANOS = Duration.ofMinutes(2).toNanos();
+    /// The one event that all requests await.
+    private static final String TURN = "turn";
 
     /// A response whose body is not yet encoded.
     public interface Draft {
@@ -60,14 +66,16 @@ public final class ListResponses {
         }
     }
 
-    private record Waiting(Exchange exchange, Supplier<Draft> draft, Charge text) {}
+    private record Listing(Exchange exchange, Supplier<Draft> draft, Charge text) {}
 
     private final ShardContext context;
     private final MemoryAccount memory;
     private final Job encoding;
     private final BoundedResponses responses;
-    private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
-    /// The response being encoded for the first waiting request; null until encoding starts.
+    private final WaitQueue<String, Listing> waiting;
+    /// The request whose turn it is; null if there is none.
+    private @Nullable Listing active;
+    /// The response being encoded for the active request; null until encoding starts.
     private @Nullable Draft current;
 
     public ListResponses(ShardContext context) {
@@ -75,6 +83,10 @@ public final class ListResponses {
         memory = context.account(MemoryHolder.LISTS);
         encoding = Job.in(context.lane(), "encoding a list", ReadPriority.CLIENT, this::step);
         responses = new BoundedResponses(context);
+        waiting = new WaitQueue<>(
+                context,
+                new AccountRoom(memory),
+                late -> late.exchange.reject(ResponseCode.SYSTEM_BUSY, "too many lists were requested: retry later"));
     }
 
     /// Returns a draft of a body whose size the catalog's limits bound.
@@ -96,12 +108,14 @@ public final class ListResponses {
     /// Queues a request, and calls `draft` when its turn comes. Rejects it as busy if it would have to wait and the
     /// memory budget has no room for it.
     public void respond(Exchange exchange, Supplier<Draft> draft) {
-        if (!waiting.isEmpty() && !memory.hasRoom(RequestMemory.headBytes(exchange.request()))) {
-            exchange.answer(busy());
+        var request = new Listing(exchange, draft, exchange.retainIn(memory));
+        if (active != null) {
+            waiting.add(TURN, exchange, context.clock().nanos() + MAX_WAIT_NANOS, request)
+                    .ifPresent(exchange::answer);
             return;
         }
-        waiting.add(new Waiting(exchange, draft, exchange.retainIn(memory)));
-        if (waiting.size() == 1) encoding.run();
+        active = request;
+        encoding.run();
     }
 
     private Response busy() {
@@ -109,16 +123,16 @@ public final class ListResponses {
     }
 
     private Job.Next step() {
-        var first = waiting.getFirst();
-        first.exchange.resuming(() -> encode(first)).run();
-        if (first.exchange.isAnswered()) {
-            waiting.removeFirst();
+        var request = Objects.requireNonNull(active);
+        request.exchange.resuming(() -> encode(request)).run();
+        if (request.exchange.isAnswered()) {
+            active = waiting.takeFirst(TURN, waiting.mark()).orElse(null);
             current = null;
         }
-        return waiting.isEmpty() ? Job.Next.DONE : Job.Next.MORE;
+        return active == null ? Job.Next.DONE : Job.Next.MORE;
     }
 
-    private void encode(Waiting request) {
+    private void encode(Listing request) {
         var draft = current == null ? request.draft.get() : current;
         current = draft;
         // The text is charged only between steps, so that it does not reduce its own room.

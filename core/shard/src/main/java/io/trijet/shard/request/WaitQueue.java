@@ -31,7 +31,7 @@ public final class WaitQueue<K, T> {
     private static final int KEY_BYTES = 48;
 
     /// The limits of a queue.
-    public sealed interface Capacity permits PollLimits, RequestRoom {
+    public sealed interface Capacity permits AccountRoom, PollLimits, RequestRoom {
         /// Charges the request, unless it exceeds a limit. The queue has `countOfConnection` others from its sender.
         Optional<Response> acquire(Exchange exchange, int countOfConnection);
 

@@ -61,9 +61,24 @@ final class OwnersTest {
                         "(confirmLead|whenCertain|yieldThen|after)\\([^;]*?\\(\\) -> exchange\\.guard\\(",
                         "replication.confirmLead(() -> exchange.guard(next), otherwise);"),
                 new Rule(
+                        "let requests wait in a WaitQueue, which knows their deadlines and connections",
+                        "(Deque|List|Set|Map)<Exchange\\b[^;(]* = new"
+                                + "|record (\\w+)\\([^)]*\\bExchange \\w+[^)]*\\)[\\s\\S]*(Deque|List|Set)<\\2> \\w+ = new",
+                        "record Waiting(Exchange exchange) {} ArrayDeque<Waiting> waiting = new ArrayDeque<>();",
+                        // These writes must take effect in their order, also if their client has gone.
+                        "/LargeBatches.java",
+                        "/EndTransactionHandler.java",
+                        "/LockOrder.java",
+                        // One gathers the requests of a pass, and one lists requests that wait for the disk.
+                        "/AckHandler.java",
+                        "/ResetHandler.java"),
+                new Rule(
                         "declare a minimum of memory in MemoryHolder",
-                        "static final (int|long) (ASSURED|GUARANTEED)_",
-                        "private static final long ASSURED_BYTES = 1 << 20;"),
+                        "static final (int|long) (MAX_)?(ASSURED|GUARANTEED|OVERDRAFT|EXEMPT)_",
+                        "private static final long ASSURED_BYTES = 1 << 20;",
+                        // These are caps: on the minimums of pops, and on requests that are never rejected.
+                        "/PopMemory.java",
+                        "/RequestMemory.java"),
                 new Rule(
                         "name the Write, and let it decide what an outcome means",
                         "AppendOutcome\\.[A-Z]|case (SAFE|NO_REPLICA|REPLICA_TIMEOUT|FLUSH_TIMEOUT)\\b",
@@ -98,13 +113,14 @@ final class OwnersTest {
                         "/session/"),
                 new Rule(
                         "read a topic's or a group's setting through its declaration",
-                        "\"[+-]?(reserve\\.(time|size)|priority\\.factor|message\\.type)",
+                        "\"[+-]?(reserve\\.(time|size)|priority\\.factor|message\\.type|deduplicate\")",
                         "attributes.get(\"reserve.time\")",
                         "/protocol/setting/",
                         "/TopicConfig.java"),
                 new Rule(
                         "return a rejection as a typed value",
-                        "(Optional<String>|@Nullable String) \\w*([rR]ejection|[fF]ault|[oO]bjection)\\w*\\(",
+                        "(Optional<String>|@Nullable String) \\w*([rR]ejection|[fF]ault|[oO]bjection)\\w*\\("
+                                + "|String \\w*[rR]ejection\\w*\\([^)]*\\) \\{[^}]*(return|orElse\\() ?\"\"",
                         "Optional<String> rejection(int bytes) {"));
     }
 
