@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker;
 
+import static io.trijet.broker.ConsumerWorld.MILLI;
 import static io.trijet.broker.ConsumerWorld.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +9,8 @@ import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
-import io.trijet.replication.ReplicationMode;
+import io.trijet.protocol.body.TopicStats;
+import io.trijet.protocol.json.Json;
 import java.util.Collections;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -18,7 +20,7 @@ final class AcknowledgedBatchTest {
     private static final int MESSAGE_COUNT = 1_500;
     private static final String PROPERTIES = "note\u0001" + "x".repeat(400) + "\u0002";
 
-    private final ConsumerWorld world = ConsumerWorld.of(ReplicationMode.RAFT, 3);
+    private final ConsumerWorld world = ConsumerWorld.single();
     private final ConsumerWorld.Node leader = world.leader();
     private final ClientLine line = world.connect();
 
@@ -42,7 +44,27 @@ final class AcknowledgedBatchTest {
     void the_topics_statistics_include_the_batch() {
         var statistics = ask(RequestCode.GET_TOPIC_STATS_INFO, "topic", "T");
 
-        assertThat(ConsumerWorld.text(statistics.body())).contains("\"maxOffset\":" + MESSAGE_COUNT);
+        assertThat(maxOffset(statistics)).isEqualTo(MESSAGE_COUNT);
+    }
+
+    @Test
+    void a_query_is_answered_from_what_is_indexed_if_indexing_takes_too_long() {
+        leader.machine.disk().readTakes(MILLI);
+        var producer = world.connect();
+        int lastSend = 0;
+        for (int i = 0; i < 150; i++) lastSend = world.postSend(leader, producer, "T", 0, "x".repeat(32 << 10), "");
+        int awaited = lastSend;
+        assertThat(world.world.runUntil(() -> producer.answer(awaited).isPresent(), 30 * SECOND))
+                .isTrue();
+
+        var statistics = ask(RequestCode.GET_TOPIC_STATS_INFO, "topic", "T");
+
+        assertThat(maxOffset(statistics)).isBetween((long) MESSAGE_COUNT, MESSAGE_COUNT + 149L);
+    }
+
+    private static long maxOffset(Frame statistics) {
+        var queues = TopicStats.fromJson(Json.read(statistics.body())).queues();
+        return queues.firstEntry().getValue().maxOffset();
     }
 
     @Test

@@ -50,6 +50,7 @@ public final class RequestProcessor {
     private final WaitingRoom room;
     private final RequestInbox inbox;
     private final ParkedRequests parked;
+    private final IndexReads indexReads;
     private final BooleanSupplier isServing;
     private final BooleanSupplier isRebuilding;
     private final LongSupplier indexedEnd;
@@ -87,6 +88,7 @@ public final class RequestProcessor {
                 context, elsewhere.forwarder.oneWayRequests(), room, elsewhere.parked, memberships, this::serve);
         inbox = new RequestInbox(context, room.arrivals(), lockOrder::admit);
         parked = new ParkedRequests(context, room, elsewhere.parked, this::resume);
+        indexReads = new IndexReads(context, leadership, room, elsewhere.parked, this::serveIndexed);
     }
 
     public WaitingRoom room() {
@@ -176,7 +178,13 @@ public final class RequestProcessor {
         boolean needsSafeTerm = request.command().by() == By.LEADER_OF_SAFE_TERM || offsets.maySkipKept(request);
         boolean isTooEarly = needsSafeTerm && leadsAndServes() && !leadership.isTermSafe();
         if (isTooEarly) awaitTerm(adopted(request));
+        else if (indexReads.mustWait(request)) indexReads.add(request);
         else dispatch(request);
+    }
+
+    private void serveIndexed(ArrivedRequest request) {
+        if (leadsAndServes()) dispatch(request);
+        else serve(request);
     }
 
     private void dispatch(ArrivedRequest request) {
@@ -190,15 +198,7 @@ public final class RequestProcessor {
         if (request.content() instanceof Request.Pull) pulledNanos = request.arrivedNanos();
         var rejection = handlers.rejection(request);
         if (rejection.isPresent()) exchange.answer(rejection.get());
-        else if (IndexReads.mustWait(request.content(), leadership.unindexedBytes())) handleWhenIndexed(exchange);
         else handlers.handle(request.content(), exchange);
-    }
-
-    private void handleWhenIndexed(Exchange exchange) {
-        var request = exchange.request();
-        Runnable handle = () -> handlers.handle(request.content(), exchange);
-        Runnable reject = () -> exchange.answer(leadership.notLeader());
-        exchange.await(leadership::whenIndexed, handle, request.command().needsLeader() ? reject : handle);
     }
 
     private boolean leadsAndServes() {
@@ -307,6 +307,7 @@ public final class RequestProcessor {
     /// commit.
     public void progressed() {
         leadership.completeChecks();
+        indexReads.indexed();
         if (!parked.isEmpty() && leadsAndServes() && leadership.isTermSafe()) serveParked();
     }
 

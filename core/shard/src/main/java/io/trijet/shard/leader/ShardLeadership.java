@@ -97,6 +97,16 @@ public final class ShardLeadership {
         return indexedEnd.getAsLong() >= position;
     }
 
+    /// Returns the end of the committed log.
+    public long safeEnd() {
+        return replication.safeEnd();
+    }
+
+    /// Returns the size of the committed log that is not indexed yet, or 0 unless `isHere`.
+    public long unindexedBytes() {
+        return isHere() ? Math.max(0, safeEnd() - indexedEnd.getAsLong()) : 0;
+    }
+
     /// Runs `then` once the indexes contain every record that any leader acknowledged before this call; sends are
     /// acknowledged before they are indexed. Runs `otherwise` if this node is not the leader or loses leadership
     /// first.
