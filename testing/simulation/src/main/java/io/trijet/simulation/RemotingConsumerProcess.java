@@ -4,6 +4,7 @@ package io.trijet.simulation;
 import io.trijet.protocol.body.ConsumeType;
 import io.trijet.protocol.body.ConsumerRegistration;
 import io.trijet.protocol.body.MessageModel;
+import io.trijet.protocol.body.Subscription;
 import io.trijet.protocol.name.Names;
 import io.trijet.simulation.checker.QueueId;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /// A process with a concurrent, ordered or lite pull consumer of a remoting client, which shares the queues with its
@@ -32,6 +34,7 @@ final class RemotingConsumerProcess implements ConsumerProcess, RemotingInstance
     private final ConsumerSettings settings;
     private final List<String> topics;
     private final RebalanceTimer timer;
+    private final RandomGenerator heartbeatLock;
     private final Map<QueueId, PulledQueue> owned = new TreeMap<>();
     /// The queues that the latest rebalance of each topic gave to this process.
     private final Map<String, List<QueueId>> allocated = new TreeMap<>();
@@ -47,6 +50,7 @@ final class RemotingConsumerProcess implements ConsumerProcess, RemotingInstance
         this.settings = settings;
         topics = new ArrayList<>(settings.queueCounts().keySet());
         if (!settings.isLitePull()) topics.addFirst(Names.retryTopic(checks.group));
+        heartbeatLock = client.world.random("heartbeat lock of " + client.id);
         timer = new RebalanceTimer(client, this::rebalance);
         for (var topic : topics) subscriptionVersions.put(topic, ClientRequests.wallMillis(client.world));
     }
@@ -152,7 +156,16 @@ final class RemotingConsumerProcess implements ConsumerProcess, RemotingInstance
 
     private void announceChange(String topic, Runnable then) {
         subscriptionVersions.put(topic, ClientRequests.wallMillis(client.world));
-        client.sendHeartbeats(then);
+        if (skipsHeartbeat(topic)) then.run();
+        else client.sendHeartbeats(then);
+    }
+
+    /// Returns true if the client happens to be sending another heartbeat, and so omits this one. With an SQL filter
+    /// that is a wait which the client imposes.
+    private boolean skipsHeartbeat(String topic) {
+        return client.library.skipsHeartbeats()
+                && settings.filter(topic).type().equals(Subscription.TAG)
+                && heartbeatLock.nextInt(4) == 0;
     }
 
     private void lock(QueueId queue, Runnable whenLocked, Runnable otherwise) {

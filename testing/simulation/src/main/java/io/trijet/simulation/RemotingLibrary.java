@@ -58,6 +58,11 @@ enum RemotingLibrary {
         return this != CPP;
     }
 
+    /// Returns true if the client often omits that heartbeat, because it still greets a new connection.
+    boolean skipsHeartbeats() {
+        return greetsNewConnections();
+    }
+
     /// Returns true if a push consumer takes a queue anew at once when the broker has rejected its offset.
     boolean rebalancesAtMovedOffset() {
         return this == JAVA_5_5;

@@ -2,14 +2,17 @@
 package io.trijet.broker.pull;
 
 import io.trijet.broker.filter.SqlFilter;
+import io.trijet.protocol.CloseDetection;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.PullSysFlag;
+import io.trijet.protocol.ReplyFormat;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.Subscription;
 import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.name.Language;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
@@ -24,14 +27,13 @@ public sealed interface PullAdmission {
 
     /// The metadata against which a pull is validated. `topic` and `group` are null if they do not exist.
     /// `model` is null if the group has no connected member, and `subscription` is null if no member
-    /// subscribes to the topic. `mayLackHeartbeat` is true for a client that pulls before its heartbeat, and
-    /// filters by tag itself.
+    /// subscribes to the topic. `client` is the pull's sender.
     record Known(
             @Nullable TopicConfig topic,
             @Nullable GroupConfig group,
             @Nullable MessageModel model,
             @Nullable Subscription subscription,
-            boolean mayLackHeartbeat) {}
+            ReplyFormat client) {}
 
     static PullAdmission decide(Request.Pull pull, Known known) {
         var rejected = rejection(pull.group(), known.group, pull.topic(), known.topic, OptionalInt.of(pull.queueId()));
@@ -79,11 +81,15 @@ public sealed interface PullAdmission {
         };
     }
 
-    /// Returns true if the pull's tags are unknown, and its client would otherwise wait for its next heartbeat. A group
-    /// that forbids broadcasting is exempt, because only a heartbeat shows whether the client broadcasts.
+    /// Returns true if the pull's tags are unknown, and its client filters by tag itself and would otherwise wait
+    /// for its next heartbeat. A Java client skips the heartbeat of a rebalance while it sends another, and before
+    /// 5.1.3 it sends none on a new connection. A group that forbids broadcasting is exempt, because only a
+    /// heartbeat shows whether the client broadcasts.
     private static boolean isServedUnfiltered(Request.Pull pull, Known known) {
-        return known.mayLackHeartbeat
-                && (known.subscription == null || known.subscription.version() < pull.subscriptionVersion())
+        boolean lacksHeartbeat = known.subscription == null
+                ? CloseDetection.of(known.client) == CloseDetection.ERRORS_ONLY
+                : known.subscription.version() < pull.subscriptionVersion() && known.client.language() == Language.JAVA;
+        return lacksHeartbeat
                 && pull.expressionType().equals(Subscription.TAG)
                 && known.group != null
                 && known.group.broadcastEnabled();

@@ -14,7 +14,6 @@ import io.trijet.dispatch.client.SharedMemberships;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Meter;
-import io.trijet.protocol.CloseDetection;
 import io.trijet.protocol.PullSysFlag;
 import io.trijet.protocol.Request;
 import io.trijet.replication.Leadership;
@@ -197,7 +196,7 @@ public final class PullHandler implements Feature {
                 groups.find(pull.group()),
                 members == null ? null : members.first().model(),
                 members == null ? null : members.subscriptions().get(pull.topic()),
-                CloseDetection.of(exchange.request().format()) == CloseDetection.ERRORS_ONLY);
+                exchange.request().format());
     }
 
     /// Serves a pull that has waited. If its subscription has changed meanwhile, it gets an empty response, because

@@ -18,6 +18,7 @@ import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.Subscription;
 import io.trijet.protocol.json.Json;
+import io.trijet.protocol.name.Language;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.stream.IntStream;
@@ -146,7 +147,18 @@ final class PullSituationsTest {
     }
 
     @Test
-    void a_subscription_older_than_the_consumers_is_rejected() {
+    void a_java_consumer_that_has_skipped_a_heartbeat_gets_all_tags() {
+        world.heartbeat(world.leader(), consumer, "c1", "g", "T", "old");
+        world.send("T", 0, "matches only the new tags", "TAGS\u0001new\u0002");
+
+        var answer = ask(pull("g", "T", 0, 0, 2, 15_000, null, Long.MAX_VALUE));
+
+        assertThat(ConsumerWorld.bodies(answer)).containsExactly("matches only the new tags");
+    }
+
+    @Test
+    void another_consumers_pull_is_rejected_until_its_subscription_has_arrived() {
+        world.language = Language.GO;
         var answer = ask(pull("g", "T", 0, 0, 2, 15_000, null, 2));
         assertThat(answer.code()).isEqualTo(ResponseCode.SUBSCRIPTION_NOT_LATEST);
     }
