@@ -29,6 +29,7 @@ final class OtherClientLoad {
     private static final int MAX_PROCESSES = 3;
     private static final int MAX_DEPLOYMENTS = 4;
     private static final long SETUP_NANOS = 60 * RunPlan.SECOND;
+    private static final long REBALANCE_NANOS = 20 * RunPlan.SECOND;
     private static final long RETRY_NANOS = 500 * RunPlan.MILLI;
 
     /// The time for the groups to catch up after the repair. A process that was killed behind a cut link can keep
@@ -81,11 +82,18 @@ final class OtherClientLoad {
         for (var group : groups)
             for (int count = 1 + chance.nextInt(MAX_PROCESSES); count > 0; count--) group.startProcess(any(routes));
         demands.await(
-                "the other clients start", SETUP_NANOS, () -> groups.stream().allMatch(OtherGroup::isConsuming));
+                "the other clients start", startNanos(), () -> groups.stream().allMatch(OtherGroup::isConsuming));
         for (int count = 0; count < SEND_COUNT; count++) atAnyTime(this::send);
         for (int count = chance.nextInt(MAX_DEPLOYMENTS + 1); count > 0; count--) atAnyTime(this::deploy);
         // Where few transactions may be pending, a backlog rightly blocks the others.
         if (chance.nextInt(4) > 0 && !has(Fault.LOW_LIMITS) && !has(Fault.SMALL_HEAPS)) leaveBacklog();
+    }
+
+    /// Returns the time for all consumers to take their queues. If `max-unacknowledged-count` or `-bytes` is tiny, an
+    /// offset query is busy while any other write waits, so a rebalance may gain only one queue.
+    private long startNanos() {
+        int queueCount = groups.size() * (QUEUE_COUNT + 1) * cluster.shards().size();
+        return SETUP_NANOS + (has(Fault.LOW_LIMITS) ? queueCount * REBALANCE_NANOS : 0);
     }
 
     private void create() {
