@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.broker.ConsumerWorld;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.FeatureLevel;
-import io.trijet.shard.state.Catalog;
 import io.trijet.shard.state.SharedCatalog;
 import io.trijet.world.SimulatedNode;
 import java.io.IOException;
@@ -37,10 +36,10 @@ final class ClusterStateTest {
         var state = ofNewDisk();
         assertThat(state.level().current()).isLessThan(FeatureLevel.SETTINGS);
 
-        catalog.publish(Catalog.EMPTY, 0, true);
+        catalog.publish(catalog.published(), 0, true);
         assertThat(state.knowsSettings()).isFalse();
 
-        catalog.publish(Catalog.EMPTY, 100, true);
+        catalog.publish(catalog.published(), 100, true);
         assertThat(state.knowsSettings()).isTrue();
     }
 
@@ -49,7 +48,7 @@ final class ClusterStateTest {
         var state = ofNewDisk();
         state.level().raise(FeatureLevel.SETTINGS);
 
-        catalog.publish(Catalog.EMPTY, 100, true);
+        catalog.publish(catalog.published(), 100, true);
         assertThat(state.knowsSettings()).isFalse();
 
         catalog.require(100, catalog.staleCount());
