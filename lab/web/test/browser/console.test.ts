@@ -3,6 +3,7 @@ import { deflateSync } from 'node:zlib';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import type { Members, Message, NodeSettings } from '@console/contract/console';
+import type { ClusterVerdict } from '@console/contract/verdict';
 import { complaints, CONSOLE, launch, open, picture, requireAccessible } from './Chromium';
 import { FakeLab } from './FakeLab';
 
@@ -12,6 +13,15 @@ const AGAIN = '/v1/console/send-again';
 const CONFIG = '/v1/config';
 /** What is not special about a group. */
 const USUAL = { paused: false, broadcasts: false, causes: [], sentPerSecond: null, deliveredPerSecond: null, quotas: {}, totals: null, account: null };
+const HEALTHY: ClusterVerdict = {
+  node: 'mq2',
+  level: 'healthy',
+  headline: 'Healthy',
+  sends: { answer: 'yes', level: 'healthy', lines: ['every broker name accepts messages'] },
+  consumers: { answer: 'yes', level: 'healthy', lines: ['no consumer group is stuck or failing, and the total lag is 0'] },
+  tolerance: { answer: 'yes', level: 'healthy', lines: ['the cluster can tolerate the failure of any one node'] },
+  causes: [],
+};
 
 let browser: Browser;
 let node: FakeLab;
@@ -399,7 +409,8 @@ describe('the console', () => {
   });
 
   test('is accessible in light and dark, and fits a telephone', async () => {
-    for (const [scheme, width, height] of [['light', 1280, 440], ['dark', 375, 720]] as const) {
+    say('members', { ...members(), verdict: HEALTHY });
+    for (const [scheme, width, height] of [['light', 1280, 530], ['dark', 375, 720]] as const) {
       const look = await open(browser, `${node.url}/console`, { scheme, width, height });
       for (const view of ['cluster', 'history', 'access', 'topics', 'topics?name=orders', 'consumers', 'consumers?name=billing', 'messages?topic=orders', 'dead-letters?consumer=billing', 'settings?key=retention', 'settings']) {
         await look.goto(`${node.url}/console#/${view}`);
