@@ -22,8 +22,9 @@ import java.io.IOException;
 /// lane.
 final class MessageIndexer {
     /// The number of bytes of one record's messages, without their bodies, that a step parses. A record that is no
-    /// larger is added without staging.
-    private static final Tunable STEP_BYTES = new Tunable("MessageIndexer.STEP_BYTES", 1 << 16, 1);
+    /// larger is added without staging. It suffices for thousands of messages, so that an ordinary batch can be
+    /// pulled as soon as it is acknowledged.
+    private static final Tunable STEP_BYTES = new Tunable("MessageIndexer.STEP_BYTES", 1 << 19, 1);
 
     private final DerivedIndexes indexes;
     private final NextQueueOffsets nextOffsets;
