@@ -13,6 +13,7 @@ import org.apache.rocketmq.client.consumer.listener.MessageListenerConcurrently;
 import org.apache.rocketmq.client.consumer.listener.MessageListenerOrderly;
 import org.apache.rocketmq.client.consumer.rebalance.AllocateMessageQueueAveragely;
 import org.apache.rocketmq.client.exception.MQClientException;
+import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.common.message.MessageExt;
 
 /// Starts a consumer of the remoting client, version 4.9 or later, with its default settings.
@@ -62,10 +63,15 @@ record RemotingConsumers(ApplicationContext context, ClientRole role) {
         return role.kind() == ClientKind.PUSH || role.kind() == ClientKind.ORDERED;
     }
 
+    /// Returns false for a retry. One that the client has sent to its retry topic itself can lack the count.
+    private static boolean isFirstDelivery(MessageExt message) {
+        return message.getReconsumeTimes() == 0 && message.getProperty(MessageConst.PROPERTY_RETRY_TOPIC) == null;
+    }
+
     private boolean consume(List<MessageExt> messages) {
         for (var message : messages) {
             var queue = message.getBrokerName() + "/" + message.getQueueId();
-            if (recordsCopies() && message.getReconsumeTimes() == 0)
+            if (recordsCopies() && isFirstDelivery(message))
                 context.recordCopy(message.getBody(), message.getMsgId(), queue + "@" + message.getQueueOffset());
             if (!context.consume(role, message.getBody(), message.getTags(), queue, message.getReconsumeTimes() + 1))
                 return false;
