@@ -16,6 +16,9 @@ record BacklogDeadlines(SimulatedCluster cluster) {
     /// A consumer's pause after a busy response.
     private static final long BACKOFF_NANOS = 200 * RunPlan.MILLI;
 
+    /// The interval at which a remoting consumer rebalances.
+    private static final long REBALANCE_NANOS = 20 * RunPlan.SECOND;
+
     /// The number of pending appends from which the clients of a run no longer displace each other.
     private static final int AMPLE_APPENDS = 16;
 
@@ -65,6 +68,12 @@ record BacklogDeadlines(SimulatedCluster cluster) {
         if (!cluster.plan().faults().contains(Fault.COLD_DISK)) return 0;
         long pullCount = messageCount / smallest(Limit.MAX_PULL_MESSAGES.key());
         return pullCount * READS_PER_PULL / smallest("ConsumerLoads.MAX_READS") * ColdDisk.SLOWEST_READ_NANOS;
+    }
+
+    /// Returns the time that busy responses add to taking the queues. While the leader has room for only a few
+    /// appends, an offset query is busy whenever other writes wait, so a rebalance may gain only one queue.
+    long ofBusyRebalances(int queueCount) {
+        return appendRoom() < AMPLE_APPENDS ? queueCount * REBALANCE_NANOS : 0;
     }
 
     /// Returns how many records may wait for their commit at once on the most limited node.

@@ -29,7 +29,6 @@ final class OtherClientLoad {
     private static final int MAX_PROCESSES = 3;
     private static final int MAX_DEPLOYMENTS = 4;
     private static final long SETUP_NANOS = 60 * RunPlan.SECOND;
-    private static final long REBALANCE_NANOS = 20 * RunPlan.SECOND;
     private static final long RETRY_NANOS = 500 * RunPlan.MILLI;
 
     /// The time for the groups to catch up after the repair. A process that was killed behind a cut link can keep
@@ -89,11 +88,10 @@ final class OtherClientLoad {
         if (chance.nextInt(4) > 0 && !has(Fault.LOW_LIMITS) && !has(Fault.SMALL_HEAPS)) leaveBacklog();
     }
 
-    /// Returns the time for all consumers to take their queues. If `max-unacknowledged-count` or `-bytes` is tiny, an
-    /// offset query is busy while any other write waits, so a rebalance may gain only one queue.
+    /// Returns the time for all consumers to take their queues.
     private long startNanos() {
         int queueCount = groups.size() * (QUEUE_COUNT + 1) * cluster.shards().size();
-        return SETUP_NANOS + (has(Fault.LOW_LIMITS) ? queueCount * REBALANCE_NANOS : 0);
+        return SETUP_NANOS + new BacklogDeadlines(cluster).ofBusyRebalances(queueCount);
     }
 
     private void create() {
