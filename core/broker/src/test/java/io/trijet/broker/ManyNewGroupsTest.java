@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Storing where groups start costs a few small records for each, and nothing afterwards.
@@ -53,6 +54,7 @@ final class ManyNewGroupsTest {
     }
 
     @Test
+    @Tag("long")
     void a_thousand_new_groups_on_a_shortened_topic_add_little_to_the_logs_and_the_state() {
         aging.addBrokerName();
         aging.setQueues(NEW, 2);

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -107,6 +108,7 @@ final class CancelledCallsTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("long")
     void cancelled_calls_stay_within_the_budget_while_the_leader_hangs(Large what) {
         var client = new TestClient(cluster, 1, "client").withStream();
         client.send(1);
@@ -142,6 +144,7 @@ final class CancelledCallsTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("long")
     void cancelled_calls_stay_within_the_budget_while_the_session_lane_is_blocked(Large what) {
         var client = new TestClient(cluster, 1, "client").withStream();
         client.send(1);

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.DeflaterOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -89,6 +90,7 @@ final class LargeBodiesTest {
         "ORDERED, NODE_JS, false",
         "PUSH, DOTNET, true"
     })
+    @Tag("long")
     void bodies_beyond_the_limit_follow_in_later_responses_as_the_first_attempt(
             Kind wanted, String language, boolean isUpgraded) throws IOException {
         if (!isUpgraded) cluster = SimulatedGrpcCluster.atLevel(FeatureLevel.OFFERS - 1);

@@ -45,6 +45,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -216,6 +217,7 @@ final class SendingTest {
 
     @ParameterizedTest
     @CsvSource({"false, 0", "true, 1"})
+    @Tag("long")
     void checks_count_only_while_the_sender_is_connected(boolean hasStream, long givenUp) {
         var settings =
                 Settings.newBuilder().setPublishing(Publishing.newBuilder().addTopics(named(TOPIC)));

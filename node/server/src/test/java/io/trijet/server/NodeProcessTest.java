@@ -138,6 +138,7 @@ class NodeProcessTest {
     }
 
     @Test
+    @Tag("long")
     void a_node_whose_parent_is_gone_leaves_by_itself() throws Exception {
         var node = ready();
         node.getOutputStream().close();

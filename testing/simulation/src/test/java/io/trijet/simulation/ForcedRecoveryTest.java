@@ -23,6 +23,7 @@ import io.trijet.storage.Retention;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Survivors without a majority go on after an operator's command. Of three nodes n1 survives.
@@ -369,6 +370,7 @@ final class ForcedRecoveryTest {
 
     /// It has read a to d, and has no offset at the broker, as if it were broadcasting.
     @Test
+    @Tag("long")
     void a_consumer_that_is_ahead_of_the_surviving_log_is_moved_back_at_every_node() {
         var scene = recoveredWrongly();
         scene.pass(20 * 60_000);

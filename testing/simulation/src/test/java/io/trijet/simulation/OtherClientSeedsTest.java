@@ -13,6 +13,7 @@ final class OtherClientSeedsTest {
             SeedSearch.focused(ReplicationMode.RAFT, Fault.OTHER_CLIENTS, Fault.KILL, Fault.LEAVE, Fault.LIGHT_LOAD);
 
     @Test
+    @Tag("long")
     void failed_messages_are_retried_and_transactions_are_checked_through_crashes() {
         SeedSearch.assertPassUntilMet(
                 OPTIONS, 10, Situation.OTHER_CLIENT_RETRIED, Situation.CHECKED_BEHIND_ABSENT_PRODUCER);

@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,7 @@ final class ClientLogTest {
     /// Nobody can create a directory below a file, so it stands for the directories of another user.
     @ParameterizedTest
     @CsvSource({"info, false", "debug, true"})
+    @Tag("long")
     void a_user_who_can_write_nowhere_gets_only_the_result(String level, boolean isLogged) throws Exception {
         var file = Files.createFile(directory.resolve("file"));
         var errors = directory.resolve("errors");

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.InstanceOfAssertFactories;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class NodesTest {
@@ -81,6 +82,7 @@ class NodesTest {
 
     /// A pod's `preStop` hook has only its own node's URL, and often runs on a busy machine.
     @Test
+    @Tag("long")
     void the_only_specified_node_is_found_although_it_is_too_slow_for_a_probe() throws Exception {
         var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         var busy = CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS);

@@ -119,6 +119,7 @@ final class CheckedBrokerTest {
     }
 
     @Test
+    @Tag("long")
     void the_tools_talk_only_to_brokers_with_a_valid_certificate_of_the_issuer_they_trust() throws Exception {
         // The official client does not compare names.
         assertThat(outcomes(List.of(), trust()))

@@ -14,6 +14,7 @@ import io.trijet.storage.Retention;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Retention frees disks that the log has filled. The log has segments of a MiB, which expire after 2 minutes.
@@ -67,6 +68,7 @@ final class FullDiskRetentionTest {
     }
 
     @Test
+    @Tag("long")
     void a_full_follower_replaces_a_log_that_its_leader_has_deleted() {
         world.createTopic("T", 1, "");
         fill(30);

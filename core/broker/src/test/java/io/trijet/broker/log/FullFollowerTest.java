@@ -11,6 +11,7 @@ import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.ReplicationView;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,6 +107,7 @@ final class FullFollowerTest {
     }
 
     @Test
+    @Tag("long")
     void the_follower_deletes_its_log_to_make_room_for_a_snapshot() {
         for (int i = 0; i < 1000; i++) world.createTopic("t".repeat(120) + i, 1);
         fillFollower(30);
@@ -116,6 +118,7 @@ final class FullFollowerTest {
     }
 
     @Test
+    @Tag("long")
     void the_follower_keeps_its_log_if_the_deletion_would_not_let_it_catch_up() {
         fillFollower(30);
         retain(18 * MIB);

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -90,6 +91,7 @@ final class DivergedReplicaTest {
     /// and reset the log; later ones reset the indexes.
     @ParameterizedTest
     @ValueSource(ints = {7, 18, 21})
+    @Tag("long")
     void a_power_cut_during_the_install_leaves_no_message_of_the_lost_history(int newCount) {
         for (int call = 1; call <= 32; call *= 2) {
             var pair = new Pair(KEPT);

@@ -17,6 +17,7 @@ import io.trijet.storage.Retention;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -128,6 +129,7 @@ final class KeptPromotionTest {
 
     /// The first one cannot list all terms of its tail, so its log will begin at a checkpoint, past the donor's start.
     @Test
+    @Tag("long")
     void a_promoted_replica_gets_the_kept_messages_from_a_node_that_does_not_lead() {
         var entries = diverge("entry ", 512);
 

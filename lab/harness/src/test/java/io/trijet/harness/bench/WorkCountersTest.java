@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -85,6 +86,7 @@ final class WorkCountersTest {
     }
 
     @Test
+    @Tag("long")
     void the_floor_serves_the_official_client_and_exits_without_the_harness() throws Exception {
         try (var floor = FloorProcess.start(directory, new FloorOptions(2, true, 1));
                 var nameServer = FloorNameServer.start(floor, 4)) {

@@ -133,6 +133,7 @@ final class SmallVolumeTest {
     }
 
     @Test
+    @Tag("long")
     void a_restore_fails_while_a_file_is_open_and_succeeds_afterwards() throws Exception {
         volume().move();
         try (var writer = Files.newOutputStream(data.resolve("log").resolve("segment"), StandardOpenOption.APPEND)) {
