@@ -38,17 +38,28 @@ await_shared() { await_fewer_than 1; }
 when_idle() {
   is_due "$1" || return 0
   { chrt --idle -p 0 "$BASHPID" 2>/dev/null || renice -n 19 -p "$BASHPID" >/dev/null
-    lock_a_processor
+    lock_a_processor idle
     run_job "$@"
   } &
 }
 
-# Waits for one of as many locks as there are processors, and holds it until this process ends.
+# patiently NAME COMMAND...: returns at once. The job yields to the one in the foreground, but is never starved.
+# await_shared waits for it.
+patiently() {
+  is_due "$1" || return 0
+  { renice -n 5 -p "$BASHPID" >/dev/null 2>&1
+    lock_a_processor patient
+    run_job "$@"
+  } &
+  shared+=($!)
+}
+
+# Waits for one of as many locks of kind $1 as there are processors, and holds it until this process ends.
 lock_a_processor() {
   local next=0 count
   count=$(nproc)
-  exec 5>"$logs/idle-queue" && flock 5
-  until exec 6>"$logs/idle-$((next++ % count))" && flock -w 0.5 6; do :; done
+  exec 5>"$logs/$1-queue" && flock 5
+  until exec 6>"$logs/$1-$((next++ % count))" && flock -w 0.5 6; do :; done
   exec 5>&-
 }
 

@@ -25,3 +25,6 @@ in_part() {
   minutes_of_part[each]=$((${minutes_of_part[each]:-0} + $2))
   [ "$each" = "$part" ]
 }
+
+# in_turn I: whether this part does the Ith of many similar jobs, counted from 0. For work that parts begin at different times.
+in_turn() { [ $(($1 % parts + 1)) = "$part" ]; }

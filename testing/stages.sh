@@ -3,12 +3,12 @@
 # The stages of ./trijet test and their jobs. Sourced by testing/run.
 #
 # Work in virtual time shares the processors. Real nodes would miss their time-outs beside other work, so only jobs of
-# idle priority go on meanwhile, and only classes with the tag `patient` run beside each other.
+# idle priority go on meanwhile. Classes with the tag `patient` run beside each other, and beside jobs that mostly wait.
 
 readonly short_stages=(lint virtual clients faults package browser)
 readonly long_stages=(long-virtual long-packages long-browser long-clusters)
-readonly integration=io.trijet.integration
-# It measures its JVM's heap, and mostly waits, as the dashboard's soak test does. So it runs beside that one.
+readonly integration=io.trijet.integration integration_tests=./testing/integration/src/test/java
+# It measures its JVM's heap, so it has a job of its own.
 readonly aging_soak=io.trijet.server.AgingSoakTest
 # The packages of `integration` that start no node.
 readonly without_nodes=("$integration.tree" "$integration.launcher")
@@ -75,39 +75,41 @@ stage_long-virtual() {
   checks_core=1
 }
 
-stage_long-clusters() {
-  local file patient=() alone=()
-  for file in $(tagged long ./testing/integration/src/test/java); do
-    if is_patient "$file"; then ! in_part "$file" 1 || patient+=("$file"); else ! in_part "$file" 2 || alone+=("$file"); fi
-  done
-  [ "$tested_build" != "$home" ] || train
-  for file in "${patient[@]}" "${alone[@]}"; do cluster_test "$file" --include-tag long; done
-  await_shared
-  ! in_part long-chaos 2 || job long-chaos briefly chaos --server --scenario rot-new --scenario kill-all
-  ! in_part long-day 3 || job long-day briefly chaos --day --length short --seed 1
-}
-
 stage_long-packages() {
   in_part long-packages 30 || return 0
+  when_idle reproducible package/test/reproducible
   job packages ./trijet package --deb --image --trained
   job size package/test/size "target/trijet-$version"-*.tar.gz
+  job tutorial-git package/test/tutorial "file://$root"
+  job maven env "JAVA_HOME=$jdk" package/test/maven
+  # The others mostly wait.
+  patient_classes
   job first-message package/test/first-message "target/trijet-$version"-*.tar.gz
   job pages package/test/pages
   job tutorial-package package/test/tutorial "target/trijet-$version"-*.tar.gz
-  job tutorial-git package/test/tutorial "file://$root"
-  job maven env "JAVA_HOME=$jdk" package/test/maven
   job testkit-sample package/test/testkit "target/trijet-$version"-*.tar.gz
   job image package/test/image "target/trijet-$version-image.tar"
   job rehearse package/test/rehearse "target/trijet-$version"-*.tar.gz
-  when_idle reproducible package/test/reproducible
 }
 
 stage_long-browser() {
   in_part long-browser 20 || return 0
-  job long-browser briefly lab/web/test/run
-  share aging junit server --select-class "$aging_soak"
+  patient_classes
+  patiently aging junit server --select-class "$aging_soak"
   job soak briefly env MINUTES=14 lab/web/test/soak/run
   await_shared
+  job long-browser briefly lab/web/test/run
+}
+
+stage_long-clusters() {
+  local file
+  patient_classes
+  for file in $(tagged long "$integration_tests"); do
+    is_patient "$file" || ! in_part "$file" 2 || cluster_test "$file" --include-tag long
+  done
+  await_shared
+  ! in_part long-chaos 2 || job long-chaos briefly chaos --server --scenario rot-new --scenario kill-all
+  ! in_part long-day 3 || job long-day briefly chaos --day --length short --seed 1
 }
 
 # ---- Jobs
@@ -126,11 +128,21 @@ unit_tests() {
 
 long_seeds() { when_idle long-seeds seeds "${TRIJET_SEEDS:-200}"; }
 
+# Starts the patient classes of `long-clusters`, if the run has that stage.
+patient_classes() {
+  local file turn=0
+  [[ " ${stages[*]} " = *' long-clusters '* ]] || return 0
+  [ "$tested_build" != "$home" ] || train
+  for file in $(tagged long "$integration_tests"); do
+    ! is_patient "$file" || ! in_turn $((turn++)) || cluster_test "$file" --include-tag long
+  done
+}
+
 # cluster_test FILE OPTION...: runs the class in a process of its own, so that nothing of it is left beside the next.
 cluster_test() {
   local module class start=(job)
   read -r module class < <(classes <<<"$1")
-  if is_patient "$1"; then start=(share); else await_shared; fi
+  if is_patient "$1"; then start=(patiently); else await_shared; fi
   "${start[@]}" "${class##*.}" junit "$module" --select-class "$class" "${@:2}"
 }
 

@@ -49,6 +49,15 @@ final class JobsTest {
     }
 
     @Test
+    void a_patient_job_runs_beside_the_next_job_and_is_awaited() throws Exception {
+        var jobs = """
+                follow() { until [ -e "$logs/first" ]; do sleep 0.1; done; : >"$logs/second"; }
+                patiently a follow; job b touch "$logs/first"; await_shared; job c test -e "$logs/second\"""";
+
+        assertThat(run(jobs)).endsWith("\n3 passed, 0 failed, 0 skipped\n");
+    }
+
+    @Test
     void a_resumed_run_repeats_the_interrupted_job_and_retries_no_failure() throws Exception {
         run("killed() { interrupt_jobs; false; }; job green true; job red false; job cut killed");
 
@@ -81,7 +90,8 @@ final class JobsTest {
      is_due() { echo "$1"; false; }
      train() { :; }
      choose_part %s
-     for stage in "${short_stages[@]}" "${long_stages[@]}"; do "stage_$stage"; done
+     stages=("${short_stages[@]}" "${long_stages[@]}")
+     for stage in "${stages[@]}"; do "stage_$stage"; done
      """.formatted(part);
         var output = bash(script);
         assertThat(output).startsWith("0 ");
