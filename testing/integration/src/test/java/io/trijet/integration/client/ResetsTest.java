@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /// `trijet group reset` while official consumers keep running.
 @Tag("long")
+@Tag("patient")
 final class ResetsTest {
     private final Clients clients = new Clients(SharedCluster.namesrv());
     private final String topic = Clients.unique("reset");

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The commands of `docs/deduplication.md`, as they stand there.
 @Tag("long")
+@Tag("patient")
 final class DeduplicationPageTest {
     private static final Pattern BLOCK = Pattern.compile("(?s)```\\w+\n(.*?)```");
 

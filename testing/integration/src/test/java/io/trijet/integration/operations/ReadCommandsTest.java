@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// `trijet consume` against a real cluster: peeking, and bodies that are not text.
 @Tag("long")
+@Tag("patient")
 final class ReadCommandsTest {
     @TempDir
     private Path directory;

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Each `level-N.txt` was recorded with that release's tools and nodes. This version's recording is left in
 /// `target/recorded-script.txt`, to be added when it is released.
 @Tag("long")
+@Tag("patient")
 final class ReleasedScriptsTest {
     private static final Path SCRIPTS = SourceTree.root().resolve("testing/integration/src/test/released/scripts");
     private static final Path RECORDING = Path.of("target", "recorded-script.txt");

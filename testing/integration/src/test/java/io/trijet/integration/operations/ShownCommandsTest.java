@@ -35,6 +35,7 @@ import tools.jackson.databind.JsonNode;
 /// A series of edits that ends in the initial state is made over HTTP. Then a shell splits the shown commands, they are
 /// run, and the cluster must pass through the same states.
 @Tag("long")
+@Tag("patient")
 final class ShownCommandsTest {
     private static final String TOPIC = "orders|eu";
     private static final String GROUP = "-billing";
