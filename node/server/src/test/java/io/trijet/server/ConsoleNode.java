@@ -3,7 +3,6 @@ package io.trijet.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.broker.BrokerNode;
 import io.trijet.config.Configuration;
 import io.trijet.config.ServerConfig;
 import io.trijet.environment.Address;
@@ -110,9 +109,10 @@ abstract class ConsoleNode {
 
     /// The running broker's environment, in which a test can cause faults.
     Environment environment() throws ReflectiveOperationException {
-        var recovered = Node.class.getDeclaredMethod("recovered");
-        recovered.setAccessible(true);
-        return ((BrokerNode) recovered.invoke(node)).parts().environment();
+        var field = Node.class.getDeclaredField("broker");
+        field.setAccessible(true);
+        var broker = (RecoveredBroker) field.get(node);
+        return broker.ifRecovered().orElseThrow().parts().environment();
     }
 
     static void eventually(ThrowingRunnable assertion) {
