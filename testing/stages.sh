@@ -67,6 +67,8 @@ stage_long-virtual() {
   for module in $(tagged long ./*/*/src/test/java | classes | cut -d ' ' -f 1 | uniq); do
     case $(place_of "$module") in
       */integration) ;;
+      # Lincheck takes a starved thread for a hung one.
+      */dispatch) share "long-$module" optimized junit "$module" "${long[@]}" ;;
       "$root"/core/* | */simulation) when_idle "long-$module" optimized junit "$module" "${long[@]}" ;;
       *) share "long-$module" junit "$module" "${long[@]}" ;;
     esac
@@ -82,14 +84,14 @@ stage_long-packages() {
   job size package/test/size "target/trijet-$version"-*.tar.gz
   job tutorial-git package/test/tutorial "file://$root"
   job maven env "JAVA_HOME=$jdk" package/test/maven
-  # The others mostly wait.
+  job image package/test/image "target/trijet-$version-image.tar"
+  job rehearse package/test/rehearse "target/trijet-$version"-*.tar.gz
+  # No timeout matters to the others.
   patient_classes
   job first-message package/test/first-message "target/trijet-$version"-*.tar.gz
   job pages package/test/pages
   job tutorial-package package/test/tutorial "target/trijet-$version"-*.tar.gz
   job testkit-sample package/test/testkit "target/trijet-$version"-*.tar.gz
-  job image package/test/image "target/trijet-$version-image.tar"
-  job rehearse package/test/rehearse "target/trijet-$version"-*.tar.gz
 }
 
 stage_long-browser() {
