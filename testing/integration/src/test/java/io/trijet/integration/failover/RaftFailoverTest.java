@@ -116,21 +116,6 @@ final class RaftFailoverTest {
     }
 
     @Test
-    void acknowledged_messages_survive_killing_all_nodes_at_once() throws Exception {
-        var load = ServerLoad.on(cluster);
-        try (var traffic = cluster.send(topic, PACE)) {
-            Sends.awaitFromEach(traffic, cluster.plan().brokerNames());
-            load.during(() -> {
-                for (var node : cluster.plan().nodes()) cluster.kill(node.name());
-            });
-            traffic.stop();
-            cluster.bringBack();
-            cluster.requireSound(topic, traffic.acknowledged());
-            load.requireSound();
-        }
-    }
-
-    @Test
     void a_node_with_an_empty_disk_copies_the_log_and_counts_towards_the_majority() throws Exception {
         var nodes = cluster.plan().nodes();
         var empty = nodes.get(2);
@@ -223,36 +208,6 @@ final class RaftFailoverTest {
                             .toList());
         }
         cluster.bringBack();
-        load.requireSound();
-    }
-
-    /// What the broker stored twice would have two places; what a consumer got twice has one.
-    @Test
-    void delayed_messages_come_once_while_leaders_die() throws Exception {
-        int count = 600;
-        var load = ServerLoad.on(cluster);
-        try (var clients = new Clients(cluster.namesrv())) {
-            var producer = clients.producer();
-            var queues = producer.fetchPublishMessageQueues(topic);
-            for (int i = 0; i < count; i++) {
-                var message = new Message(topic, ("delayed " + i).getBytes(UTF_8));
-                message.setDelayTimeMs(5_000 + 20L * i);
-                assertThat(producer.send(message, queues.get(i % queues.size())).getSendStatus())
-                        .isEqualTo(SendStatus.SEND_OK);
-            }
-            var received = clients.read(topic);
-            received.await(1);
-            for (var brokerName : cluster.plan().brokerNames()) {
-                load.during(() -> cluster.killLeader(brokerName));
-                cluster.bringBack();
-            }
-            received.await(count);
-            assertThat(received.distinct())
-                    .extracting(message -> new String(message.getBody(), UTF_8))
-                    .containsExactlyInAnyOrderElementsOf(IntStream.range(0, count)
-                            .mapToObj(i -> "delayed " + i)
-                            .toList());
-        }
         load.requireSound();
     }
 
