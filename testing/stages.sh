@@ -3,7 +3,8 @@
 # The stages of ./trijet test and their jobs. Sourced by testing/run.
 #
 # Work in virtual time shares the processors. Real nodes would miss their time-outs beside other work, so only jobs of
-# idle priority go on meanwhile. Classes with the tag `patient` run beside each other, and beside jobs that mostly wait.
+# idle priority go on meanwhile. Classes with the tag `patient` run beside each other, and beside jobs in which no
+# timeout matters.
 
 readonly short_stages=(lint virtual clients faults package browser)
 readonly long_stages=(long-virtual long-packages long-browser long-clusters)
