@@ -56,7 +56,7 @@ public final class LabAttack implements FuzzTarget {
 
     private static void checkBody(String text) {
         for (var query : List.<Consumer<Parameters>>of(
-                body -> body.text("node", "n1"),
+                body -> body.requiredText("node", "n1"),
                 body -> body.flag("flag", false),
                 body -> body.texts("nodes", List.of()),
                 body -> body.number("count", 1, 1, 100),

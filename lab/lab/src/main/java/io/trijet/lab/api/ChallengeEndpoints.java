@@ -59,13 +59,13 @@ public record ChallengeEndpoints(Challenge challenge, ClusterObserver observer, 
                 routes,
                 "promote",
                 given -> challenge.promote(
-                        given.text("node", "n1"), FIRST_BROKER_NAME, given.flag("acceptDataLoss", false)),
+                        given.requiredText("node", "n1"), FIRST_BROKER_NAME, given.flag("acceptDataLoss", false)),
                 "node",
                 "acceptDataLoss");
         get(
                 routes,
                 "transfer",
-                given -> challenge.transfer(given.text("node", "n1"), brokerName(given)),
+                given -> challenge.transfer(given.requiredText("node", "n1"), brokerName(given)),
                 "node",
                 "group");
         get(routes, "verifyData", _ -> challenge.verifyData());
@@ -111,7 +111,7 @@ public record ChallengeEndpoints(Challenge challenge, ClusterObserver observer, 
     /// Runs a benchmark like `/v1/bench`, but cancels it when the caller disconnects.
     private Reply benchmark(Parameters given) {
         var options = comparison(List.of(mode(given).orElse(ClusterMode.RAFT).word()), given);
-        var format = LineStream.Format.parse(given.text("format", "json"));
+        var format = LineStream.Format.parse(given.text("format").orElse("json"));
         return new StreamedOperation(operations, "bench", options.describe(), format, (progress, listener) -> {
             var output = new BenchmarkOutput(options, format, listener);
             return tools.compare(options, options.arguments("--no-report"), progress, output);

@@ -135,11 +135,11 @@ public record ControlEndpoints(
     private Object promote(ServerRequest request) throws InterruptedException {
         var given = Parameters.ofBody(request, "node", "acceptDataLoss");
         return cluster.challenge()
-                .promote(given.text("node", "n1"), brokerName(request), given.flag("acceptDataLoss", false));
+                .promote(given.requiredText("node", "n1"), brokerName(request), given.flag("acceptDataLoss", false));
     }
 
     private Object transfer(ServerRequest request) throws InterruptedException {
-        var node = Parameters.ofBody(request, "node").text("node", "n1");
+        var node = Parameters.ofBody(request, "node").requiredText("node", "n1");
         return cluster.challenge().transfer(node, Optional.of(brokerName(request)));
     }
 

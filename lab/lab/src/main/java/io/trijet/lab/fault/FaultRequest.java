@@ -30,13 +30,13 @@ public record FaultRequest(LabFaultKind kind, String node, Optional<String> peer
                                 + body.given().path(number) + "}");
         body.requireOnly(FIELDS);
         var numbers = body.object(PARAMETERS).requireOnly(NUMBERS);
-        var kind = LabFaultKind.parse(body.text("kind", "pause"));
+        var kind = LabFaultKind.parse(body.requiredText("kind", "pause"));
         if (body.has("peer")) requireTaken(kind, "peer");
         for (var number : NUMBERS) if (numbers.has(number)) requireTaken(kind, number);
         return new FaultRequest(
                 kind,
-                body.text("node", "n1"),
-                body.has("peer") ? Optional.of(body.text("peer", "n2")) : Optional.empty(),
+                body.requiredText("node", "n1"),
+                body.has("peer") ? Optional.of(body.requiredText("peer", "n2")) : Optional.empty(),
                 numbers.number("millis", 0, 0, Integer.MAX_VALUE),
                 numbers.number("percent", 0, 0, Integer.MAX_VALUE));
     }

@@ -78,7 +78,7 @@ public record Parameters(JsonNode given, boolean areQuery) {
     }
 
     /// Returns a required string parameter. If it is missing, the error suggests `example`.
-    public String text(String name, String example) {
+    public String requiredText(String name, String example) {
         return text(name)
                 .orElseThrow(() -> areQuery
                         ? LabProblem.badParameter(
