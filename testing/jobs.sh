@@ -43,7 +43,7 @@ when_idle() {
   } &
 }
 
-# patiently NAME COMMAND...: returns at once. The job yields to the one in the foreground, but is never starved.
+# patiently NAME COMMAND...: returns at once. The job gets a smaller share of the processors than the foreground's.
 # await_shared waits for it.
 patiently() {
   is_due "$1" || return 0

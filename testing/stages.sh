@@ -3,8 +3,8 @@
 # The stages of ./trijet test and their jobs. Sourced by testing/run.
 #
 # Work in virtual time shares the processors. Real nodes would miss their time-outs beside other work, so only jobs of
-# idle priority go on meanwhile. Classes with the tag `patient` run beside each other, and beside jobs in which no
-# timeout matters.
+# idle priority go on meanwhile. Classes with the tag `patient` run beside each other, and beside jobs that have no
+# short timeouts.
 
 readonly short_stages=(lint virtual clients faults package browser)
 readonly long_stages=(long-virtual long-packages long-browser long-clusters)
@@ -87,7 +87,7 @@ stage_long-packages() {
   job maven env "JAVA_HOME=$jdk" package/test/maven
   job image package/test/image "target/trijet-$version-image.tar"
   job rehearse package/test/rehearse "target/trijet-$version"-*.tar.gz
-  # No timeout matters to the others.
+  # The others have no short timeouts.
   patient_classes
   job first-message package/test/first-message "target/trijet-$version"-*.tar.gz
   job pages package/test/pages
