@@ -12,9 +12,10 @@ import java.util.stream.Stream;
 
 /// Counts situations, seen by the simulator (`Situation`) and by the nodes (their fault metrics).
 final class Situations {
-    /// The situations that a mixed suite reaches too rarely. `PartitionSeedsTest`, `EverydaySeedsTest` and
-    /// `NewGroupSeedsTest` require them of their own seeds.
+    /// The situations that a mixed suite reaches too rarely. `PromotionSeedsTest`, `PartitionSeedsTest`,
+    /// `EverydaySeedsTest` and `NewGroupSeedsTest` require them of their own seeds.
     private static final Set<Situation> RARE = Set.of(
+            Situation.DATA_LOSS_ACCEPTED,
             Situation.QUORUMS_ON_BOTH_SIDES,
             Situation.RELAY_LOST,
             Situation.REPLICAS_MOVED,
