@@ -27,6 +27,9 @@ record BacklogDeadlines(SimulatedCluster cluster) {
     /// The cold reads of a pull that must follow each other: a table, an entry, a record's header and its body.
     private static final int READS_PER_PULL = 4;
 
+    /// The time to look up a message in kept files with the smallest caches.
+    private static final long KEPT_LOOKUP_NANOS = RunPlan.MILLI;
+
     /// The mean number of messages that a POP consumer requests at once.
     private static final int USUAL_POP_MESSAGES = 16;
 
@@ -52,14 +55,25 @@ record BacklogDeadlines(SimulatedCluster cluster) {
     /// Returns the time that a reduced limit on responses adds to popping the messages. Each consumer sends one pop
     /// at a time and pauses after it, so even a broker that answers immediately needs time for every pop.
     private long ofSmallPops(long messageCount) {
-        long messageBytes = (long) cluster.plan().load().maxBodyBytes() + MESSAGE_OVERHEAD_BYTES;
-        long byBytes = Math.max(1, smallest(Limit.MAX_PULL_BYTES.key()) / messageBytes);
-        long perPop = Math.min(smallest(Limit.MAX_PULL_MESSAGES.key()), byBytes);
+        long perPop = Math.min(smallest(Limit.MAX_PULL_MESSAGES.key()), messagesByBytes());
         if (perPop >= USUAL_POP_MESSAGES) return 0;
         boolean isCold = cluster.plan().faults().contains(Fault.COLD_DISK);
         long popNanos =
                 PoppingConsumer.FINISHING_PAUSE_NANOS + (isCold ? READS_PER_PULL * ColdDisk.SLOWEST_READ_NANOS : 0);
         return messageCount / perPop * popNanos / SimulatedPops.MACHINES.size();
+    }
+
+    /// Returns the time that kept files add to pulling the messages, `askedCount` at once. It is 0 unless the seed
+    /// has reduced the bytes of a response: a pull looks up all that it asks for, even if few of them fit.
+    long ofKeptPulls(long messageCount, int askedCount) {
+        if (!cluster.plan().keeping().isTopicKept() || messagesByBytes() >= askedCount) return 0;
+        return messageCount / messagesByBytes() * askedCount * KEPT_LOOKUP_NANOS;
+    }
+
+    /// Returns how many large messages fit into the bytes of a response.
+    private long messagesByBytes() {
+        long messageBytes = (long) cluster.plan().load().maxBodyBytes() + MESSAGE_OVERHEAD_BYTES;
+        return Math.max(1, smallest(Limit.MAX_PULL_BYTES.key()) / messageBytes);
     }
 
     /// Returns the time that a cold disk adds to pulling the messages. It is 0 unless the seed has reduced both the

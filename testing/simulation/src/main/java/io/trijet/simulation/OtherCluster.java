@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
+import io.trijet.cluster.config.Limit;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.simulation.checker.ClientCall;
@@ -81,15 +82,20 @@ final class OtherCluster {
         var check = "the " + name + " cluster serves what it owes";
         for (var member : cluster.members())
             RestoredClusterCheck.check(
-                    owed, read(member, queues, check), isDeleting, what -> violated.accept(new Violation(check, what)));
+                    owed,
+                    read(member, queues, owed.size(), check),
+                    isDeleting,
+                    what -> violated.accept(new Violation(check, what)));
     }
 
-    private ReplicaContents read(SimulatedMember member, List<QueueId> queues, String check) {
+    private ReplicaContents read(SimulatedMember member, List<QueueId> queues, int sendCount, String check) {
         var reader = client();
         var served = new ReplicaContents(member.id().name());
         var outcomes = new ArrayList<String>();
         for (var queue : queues) new QueueReader(reader, member, queue, served, outcomes::add).start();
-        demands.await(check, TIMEOUT_NANOS, () -> outcomes.size() == queues.size());
+        int askedCount = cluster.sizes().raised(reader.self(), Limit.MAX_PULL_MESSAGES);
+        long keptNanos = new BacklogDeadlines(cluster).ofKeptPulls(sendCount, askedCount);
+        demands.await(check, TIMEOUT_NANOS + keptNanos, () -> outcomes.size() == queues.size());
         for (var why : outcomes) if (!why.isEmpty()) violated.accept(new Violation(check, why));
         return served;
     }
