@@ -18,6 +18,7 @@ import java.util.random.RandomGenerator;
 /// topic. Consumers keep their offsets and caches, and some return only after new messages have been sent.
 final class HistoryEpisodes {
     private static final int MAX_MESSAGES = 60;
+    private static final int MAX_RENEWALS = 3;
 
     private final Applications applications;
     private final DeliveryAudit audit;
@@ -176,10 +177,15 @@ final class HistoryEpisodes {
 
     /// Sends one more message to each queue, so that the accounts become exact. Until it polls an uncached message,
     /// a lite pull consumer may keep committing an offset of the lost history, which the broker correctly rejects.
+    /// If it is moved back while that message is in its cache, it needs another.
     private void renewCommits() {
         audit.awaitNothingOwed("in the new generation");
-        for (var shard : applications.stage().cluster.shards())
-            for (var topic : Applications.TOPICS) applications.send(new QueueId(shard, topic, 0), "last", 1);
+        for (int round = 0; round < MAX_RENEWALS; round++) {
+            for (var shard : applications.stage().cluster.shards())
+                for (var topic : Applications.TOPICS) applications.send(new QueueId(shard, topic, 0), "last", 1);
+            audit.awaitNothingOwed("in the new generation");
+            if (applications.subscribers.stream().noneMatch(Subscriber::commitsTooLittle)) return;
+        }
     }
 
     private static void switchOff(SimulatedMember member) {

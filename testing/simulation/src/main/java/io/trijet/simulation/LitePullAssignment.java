@@ -19,6 +19,7 @@ final class LitePullAssignment implements Subscriber.Assignment {
     private final ArrayDeque<List<StoredMessage>> batches = new ArrayDeque<>();
     private final TreeSet<Long> cachedOffsets = new TreeSet<>();
     private long endOffset;
+    private boolean wasLastCached;
     private OptionalLong consumedOffset = OptionalLong.empty();
 
     LitePullAssignment(Subscriber subscriber, QueueRequests requests) {
@@ -42,8 +43,10 @@ final class LitePullAssignment implements Subscriber.Assignment {
     }
 
     private void pulled(QueueRequests.Pulled result) {
-        for (var message : result.messages())
-            if (cachedOffsets.add(message.queueOffset())) endOffset = message.queueOffset() + 1;
+        for (var message : result.messages()) {
+            wasLastCached = !cachedOffsets.add(message.queueOffset());
+            if (!wasLastCached) endOffset = message.queueOffset() + 1;
+        }
         if (!result.messages().isEmpty()) {
             batches.add(result.messages());
             subscriber.whenReady(process, this::poll);
@@ -57,6 +60,11 @@ final class LitePullAssignment implements Subscriber.Assignment {
             subscriber.consume(ClientRequests.id(message));
         }
         consumedOffset = OptionalLong.of(cachedOffsets.isEmpty() ? endOffset : cachedOffsets.first());
+    }
+
+    @Override
+    public boolean commitsTooLittle() {
+        return wasLastCached;
     }
 
     @Override

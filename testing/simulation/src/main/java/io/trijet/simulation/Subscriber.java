@@ -67,6 +67,11 @@ final class Subscriber {
         /// Called every `COMMIT_MILLIS`.
         default void commit() {}
 
+        /// Returns true if the client's commits omit consumed messages until another message arrives.
+        default boolean commitsTooLittle() {
+            return false;
+        }
+
         /// Called at a clean shutdown.
         default void release() {
             commit();
@@ -142,6 +147,10 @@ final class Subscriber {
 
     boolean isWorking() {
         return process.isPresent() && !isStalled;
+    }
+
+    boolean commitsTooLittle() {
+        return assignments.stream().anyMatch(Assignment::commitsTooLittle);
     }
 
     boolean isResetting() {
