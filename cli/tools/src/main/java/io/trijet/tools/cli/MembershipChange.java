@@ -8,6 +8,7 @@ import io.trijet.tools.exit.Failure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -22,6 +23,9 @@ import picocli.CommandLine.Option;
 final class MembershipChange {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final long POLL_MILLIS = 500;
+    /// A follower learns of a committed change a moment after the leader.
+    private static final int CONFIRMATION_POLLS = 6;
+
     private static final int DEFAULT_REPLICATION_FACTOR = 3;
 
     @Mixin
@@ -138,7 +142,7 @@ final class MembershipChange {
             api.post("/v1/voters", request, TIMEOUT);
             if (isDry) return context.done(new Outcome(false, voters), "voters would be: " + text(voters) + outlook);
             awaitVoters(api, voters, joining, leaving);
-            if (!leaving.isEmpty()) completeRemoval(api, leaving);
+            if (!leaving.isEmpty()) completeRemoval(api, leaving, voters);
             var left = leaving.isEmpty()
                     ? ""
                     : "\n" + text(leaving) + " left the cluster and must be shut down permanently";
@@ -163,13 +167,36 @@ final class MembershipChange {
 
     /// Completes the removal of nodes. If any is still alive, waits for `--linger` first, because a removed node
     /// forwards no requests and clients refresh their routes only every 30 s.
-    private void completeRemoval(HttpApi api, Collection<String> leaving) throws Failure, InterruptedException {
+    private void completeRemoval(HttpApi api, Collection<String> leaving, List<String> voters)
+            throws Failure, InterruptedException {
         if (!silent(api, leaving).containsAll(leaving)) {
             context.output.report("waiting " + linger.toSeconds() + " s, until clients have routes without "
                     + text(leaving) + " ...");
             Thread.sleep(linger);
         }
-        api.post("/v1/voters", Map.of("left", leaving), TIMEOUT);
+        // Discovered beforehand, because a removed node no longer reaches the others.
+        var staying = context.nodes().all().stream()
+                .filter(node -> voters.contains(node.node()))
+                .toList();
+        try {
+            api.post("/v1/voters", Map.of("left", leaving), TIMEOUT);
+        } catch (Failure e) {
+            // The leader disconnects a removed node at once, so its response can be lost if that node forwarded.
+            if (e.code() != ExitCode.TRY_AGAIN || !isRemovalConfirmed(staying, leaving)) throw e;
+        }
+    }
+
+    /// Returns whether one of the `staying` nodes lists none of the `leaving` ones as a member, now or shortly.
+    private static boolean isRemovalConfirmed(List<ClusterStatus.Node> staying, Collection<String> leaving)
+            throws InterruptedException {
+        for (int poll = 0; poll < CONFIRMATION_POLLS; poll++) {
+            if (poll > 0) Thread.sleep(POLL_MILLIS);
+            for (var node : staying) {
+                var members = Nodes.members(node.http());
+                if (members.contains(node.node()) && Collections.disjoint(members, leaving)) return true;
+            }
+        }
+        return false;
     }
 
     private static void requireKnown(ClusterVoters known, Collection<NewNode> added) throws Failure {

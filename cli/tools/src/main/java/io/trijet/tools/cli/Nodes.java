@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
+import io.trijet.api.answer.AnswerJson;
 import io.trijet.api.answer.ClusterVerdict;
+import io.trijet.api.answer.ClusterVoters;
 import io.trijet.api.answer.LabAnswers.LabCluster;
 import io.trijet.api.answer.NodeStatus;
 import io.trijet.api.answer.ReplicationReport;
@@ -218,6 +220,13 @@ record Nodes(Connections connections) {
     /// Returns the replication report of the node at `url`, or empty if the node is down or still starting.
     static Optional<ReplicationReport> replication(String url) throws InterruptedException {
         return ask(url, "/v1/replication", PROBE_TIMEOUT).map(ReplicationReport::of);
+    }
+
+    /// Returns the members that the node at `url` knows, or none if it does not respond.
+    static List<String> members(String url) throws InterruptedException {
+        return ask(url, "/v1/voters", PROBE_TIMEOUT)
+                .map(answer -> AnswerJson.read(answer, ClusterVoters.class).members())
+                .orElse(List.of());
     }
 
     /// Returns the verdict of the node at `url`, or empty if it gives none.
