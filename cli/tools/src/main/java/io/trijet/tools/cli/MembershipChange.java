@@ -174,15 +174,24 @@ final class MembershipChange {
                     + text(leaving) + " ...");
             Thread.sleep(linger);
         }
-        // Discovered beforehand, because a removed node no longer reaches the others.
-        var staying = context.nodes().all().stream()
-                .filter(node -> voters.contains(node.node()))
-                .toList();
+        // Discovered beforehand, because a removed node cannot reach the others.
+        var staying = discover(voters);
         try {
             api.post("/v1/voters", Map.of("left", leaving), TIMEOUT);
         } catch (Failure e) {
             // The leader disconnects a removed node at once, so its response can be lost if that node forwarded.
             if (e.code() != ExitCode.TRY_AGAIN || !isRemovalConfirmed(staying, leaving)) throw e;
+        }
+    }
+
+    /// Returns these nodes with their URLs, or none if the discovery fails, which must not prevent a removal.
+    private List<ClusterStatus.Node> discover(List<String> names) throws InterruptedException {
+        try {
+            return context.nodes().all().stream()
+                    .filter(node -> names.contains(node.node()))
+                    .toList();
+        } catch (Failure e) {
+            return List.of();
         }
     }
 

@@ -14,12 +14,15 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/// `trijet node remove n0` against stand-ins for n0 and n1. The command is connected to n0, whose last request fails.
+/// `trijet node remove n0` against stand-ins for n0 and n1. The command is connected to n0.
 final class MembershipChangeTest {
     private static final int OUTCOME_UNKNOWN = 504;
 
     /// The number of further responses in which n1 lists n0 as a member.
     private final AtomicInteger outdatedCount = new AtomicInteger();
+
+    /// The number of further probes that succeed.
+    private final AtomicInteger probeCount = new AtomicInteger(Integer.MAX_VALUE);
 
     @Test
     void a_removal_succeeds_although_the_removed_node_loses_the_leaders_response() throws IOException {
@@ -41,6 +44,14 @@ final class MembershipChangeTest {
     @Test
     void a_rejected_removal_is_reported() throws IOException {
         assertThat(remove(409)).doesNotStartWith("0 ").contains("not completed");
+    }
+
+    @Test
+    void a_failed_discovery_does_not_prevent_the_removal() throws IOException {
+        probeCount.set(2);
+
+        assertThat(remove(200)).startsWith("0 ").contains("n0 left the cluster");
+        assertThat(probeCount).hasNegativeValue();
     }
 
     /// Runs the command, and returns its exit code and all that it prints.
@@ -71,6 +82,8 @@ final class MembershipChangeTest {
             if (new String(exchange.getRequestBody().readAllBytes(), UTF_8).contains("\"left\""))
                 respond(exchange, lastStatus, "{\"detail\": \"not completed\"}");
             else if (exchange.getRequestURI().getPath().equals("/v1/voters")) respond(exchange, 200, voters(node));
+            else if (exchange.getRequestURI().getPath().equals("/v1/node") && probeCount.getAndDecrement() <= 0)
+                respond(exchange, 503, "{}");
             else respond(exchange, 200, "{\"node\": \"" + node + "\"}");
         });
         server.start();
