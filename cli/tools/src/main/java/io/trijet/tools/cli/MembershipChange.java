@@ -175,7 +175,7 @@ final class MembershipChange {
             Thread.sleep(linger);
         }
         // Discovered beforehand, because a removed node cannot reach the others.
-        var staying = discover(voters);
+        var staying = nodesListing(leaving, voters);
         try {
             api.post("/v1/voters", Map.of("left", leaving), TIMEOUT);
         } catch (Failure e) {
@@ -184,13 +184,17 @@ final class MembershipChange {
         }
     }
 
-    /// Returns these nodes with their URLs, or none if the discovery fails, which must not prevent a removal.
-    private List<ClusterStatus.Node> discover(List<String> names) throws InterruptedException {
+    /// Returns the `voters` that list all of `leaving` as members. Only they can confirm a removal, because a node
+    /// that never learned of a member does not list it either.
+    private List<ClusterStatus.Node> nodesListing(Collection<String> leaving, List<String> voters)
+            throws InterruptedException {
+        var found = new ArrayList<ClusterStatus.Node>();
         try {
-            return context.nodes().all().stream()
-                    .filter(node -> names.contains(node.node()))
-                    .toList();
+            for (var node : context.nodes().all())
+                if (voters.contains(node.node()) && Nodes.members(node.http()).containsAll(leaving)) found.add(node);
+            return List.copyOf(found);
         } catch (Failure e) {
+            // A failed discovery must not prevent the removal.
             return List.of();
         }
     }
@@ -198,7 +202,7 @@ final class MembershipChange {
     /// Returns whether one of the `staying` nodes lists none of the `leaving` ones as a member, now or shortly.
     private static boolean isRemovalConfirmed(List<ClusterStatus.Node> staying, Collection<String> leaving)
             throws InterruptedException {
-        for (int poll = 0; poll < CONFIRMATION_POLLS; poll++) {
+        for (int poll = 0; poll < CONFIRMATION_POLLS && !staying.isEmpty(); poll++) {
             if (poll > 0) Thread.sleep(POLL_MILLIS);
             for (var node : staying) {
                 var members = Nodes.members(node.http());

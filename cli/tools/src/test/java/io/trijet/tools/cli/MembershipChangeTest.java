@@ -26,7 +26,8 @@ final class MembershipChangeTest {
 
     @Test
     void a_removal_succeeds_although_the_removed_node_loses_the_leaders_response() throws IOException {
-        outdatedCount.set(1);
+        // Once before the removal, and once after it.
+        outdatedCount.set(2);
 
         assertThat(remove(OUTCOME_UNKNOWN)).startsWith("0 ").contains("n0 left the cluster");
     }
@@ -42,7 +43,16 @@ final class MembershipChangeTest {
     }
 
     @Test
+    void a_node_that_never_knew_the_member_does_not_confirm_its_removal() throws IOException {
+        outdatedCount.set(0);
+
+        assertThat(remove(OUTCOME_UNKNOWN)).startsWith("75 ").doesNotContain("left the cluster");
+    }
+
+    @Test
     void a_rejected_removal_is_reported() throws IOException {
+        outdatedCount.set(1);
+
         assertThat(remove(409)).doesNotStartWith("0 ").contains("not completed");
     }
 
