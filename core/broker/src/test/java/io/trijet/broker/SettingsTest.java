@@ -198,6 +198,7 @@ final class SettingsTest {
         cluster.start();
         assertThat(change(client(0), "cluster", Map.of("max-topics", "1")).remark())
                 .contains("trijet upgrade --finish");
+        assertThat(check(client(0), new TreeMap<>()).remark()).contains("trijet upgrade --finish");
     }
 
     @Test
