@@ -149,6 +149,28 @@ final class ListResponsesTest {
     }
 
     @Test
+    void a_list_that_has_waited_too_long_for_its_turn_is_rejected_as_busy() {
+        create(RequestCode.UPDATE_AND_CREATE_TOPIC_LIST, "topicConfigList", "topicName");
+        var leader = world.leader();
+        var line = world.connect();
+
+        int first = world.post(leader, line, RequestCode.GET_ALL_TOPIC_CONFIG, Fields.NONE);
+        int second = world.post(leader, line, RequestCode.GET_ALL_TOPIC_CONFIG, Fields.NONE);
+        var budget = leader.machine.environment().memory();
+        assertThat(world.world.runUntil(() -> budget.usedBytes(MemoryShare.REQUESTS) > 0, ConsumerWorld.SECOND))
+                .isTrue();
+        leader.machine.pause();
+        world.world.runFor(121 * ConsumerWorld.SECOND);
+        leader.machine.resume();
+        world.world.runFor(ConsumerWorld.SECOND);
+
+        assertThat(line.answer(first).orElseThrow().code()).isEqualTo(ResponseCode.SUCCESS);
+        var late = line.answer(second).orElseThrow();
+        assertThat(late.code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+        assertThat(late.remark()).contains("too many lists");
+    }
+
+    @Test
     void a_list_that_has_no_memory_to_wait_in_is_rejected_as_busy() {
         create(RequestCode.UPDATE_AND_CREATE_TOPIC_LIST, "topicConfigList", "topicName");
         var budget = world.leader().machine.environment().memory();
