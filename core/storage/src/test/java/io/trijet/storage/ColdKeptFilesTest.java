@@ -94,6 +94,35 @@ final class ColdKeptFilesTest {
     }
 
     @Test
+    void a_copy_is_abandoned_if_the_file_that_it_extends_expires_during_a_load() throws IOException {
+        var small = new KeptFixture(2, 100L * SEGMENT_BYTES);
+        small.write(600);
+        small.deleteSegments(2);
+        long start = small.queues
+                .get(KeptFixture.QUEUES.getFirst(), 20)
+                .orElseThrow()
+                .record();
+        long end = (long) SEGMENTS * SEGMENT_BYTES;
+        small.fixture.on(() -> small.queues.starts().logBegins(end, small.queues.position()));
+        small.fixture.root().pageCache().coldReadTakes(1_000_000);
+        small.fixture.root().pageCache().evictAll();
+
+        small.fixture.on(() -> {
+            assertThat(small.keeper.isKeptBelow(end, () -> small.delete(end))).isFalse();
+            CachedReads.blockingStep(() -> small.queues.starts().topicBegins("audit", start, small.queues.position()));
+            small.keeper.deleteUnserved();
+        });
+        small.fixture.settle();
+        assertThat(small.fixture.shard().directory("kept").names()).isEmpty();
+        assertThat(small.log.startPosition()).isEqualTo(2L * SEGMENT_BYTES);
+
+        small.deleteSegments(SEGMENTS);
+        assertThat(small.log.startPosition()).isEqualTo(end);
+        CachedReads.blockingStep(() -> small.assertKeptFrom(80));
+        assertThat(small.fixture.failures).isEmpty();
+    }
+
+    @Test
     void a_received_file_is_reported_only_when_those_that_it_replaces_are_gone() throws IOException {
         var other = new KeptFixture(2, 100L * SEGMENT_BYTES);
         other.write(600);

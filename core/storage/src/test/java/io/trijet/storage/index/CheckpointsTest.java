@@ -55,6 +55,20 @@ final class CheckpointsTest {
     }
 
     @Test
+    void a_checkpoint_whose_shard_closes_during_the_fsync_is_closed_and_never_reported() throws IOException {
+        var context = new StorageContext(node.disk().directory("group-0"), node.lane("a"), node.clock(), node.meter());
+        save(Checkpoints.open(context, failures::add), 10);
+        assertThat(node.disk().openPaths()).hasSize(1);
+
+        node.lane("a").run(context.lane()::close);
+        settle();
+
+        assertThat(node.disk().openPaths()).isEmpty();
+        assertThat(durable).isZero();
+        assertThat(failures).isEmpty();
+    }
+
+    @Test
     void an_old_checkpoint_is_deleted_in_the_background_but_does_not_outlive_a_truncation() throws IOException {
         var checkpoints = open();
         node.disk().pageCache().coldReadTakes(10_000_000_000L);

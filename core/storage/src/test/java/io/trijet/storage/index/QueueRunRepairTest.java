@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.NodeId;
 import io.trijet.storage.StorageContext;
+import io.trijet.world.SimulatedDisk.NameChange;
 import io.trijet.world.SimulatedNetwork;
 import io.trijet.world.SimulatedNode;
 import io.trijet.world.World;
@@ -146,6 +147,50 @@ final class QueueRunRepairTest {
         damageAndRead(queues);
 
         assertThat(drops).hasSize(1);
+    }
+
+    @Test
+    void a_repair_in_place_waits_for_room_on_a_full_copy_on_write_disk() throws IOException {
+        var queues = open();
+        var drops = new ArrayList<CachedReads.Step<IOException>>();
+        queues.repairWith(new ImaginedLog(), drops::add);
+        var original = file();
+        node.disk().copyOnWrite();
+        node.disk().limitFreeSpace(0);
+
+        damageAndRead(queues);
+        assertThat(readMessages).isEmpty();
+        assertThat(file()).isNotEqualTo(original);
+
+        node.disk().restoreFreeSpace();
+        world.runFor(2_000_000_000);
+        assertThat(file()).isEqualTo(original);
+        assertThat(drops).isEmpty();
+    }
+
+    @Test
+    void a_drop_whose_emptied_file_cannot_be_read_fails_and_is_finished_by_the_next_start() throws IOException {
+        missingMessage = 99;
+        var queues = open();
+        var drops = new ArrayList<CachedReads.Step<IOException>>();
+        queues.repairWith(new ImaginedLog(), drops::add);
+        damageAndRead(queues);
+        var disk = node.disk();
+        disk.whenNameChanges((change, _) -> {
+            if (change == NameChange.RENAME) disk.faults().failReads(path -> path.endsWith(RunFile.name(0)), 1);
+        });
+
+        assertThatThrownBy(drops.getFirst()::run)
+                .isInstanceOf(IOException.class)
+                .hasMessage("the new index file %s cannot be read", RunFile.name(0));
+
+        disk.whenNameChanges((_, _) -> {});
+        node.cutPower();
+        node.start();
+        var again = open();
+        assertThat(again.position()).isZero();
+        ConsumeQueuesTest.feed(again, 900);
+        ConsumeQueuesTest.assertHolds(again, 0, 900);
     }
 
     private void damageAndRead(ConsumeQueues queues) {

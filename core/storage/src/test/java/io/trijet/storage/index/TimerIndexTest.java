@@ -4,6 +4,7 @@ package io.trijet.storage.index;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trijet.environment.CachedReads;
 import io.trijet.environment.NodeId;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.StorageMetric;
@@ -11,6 +12,7 @@ import io.trijet.world.SimulatedNetwork;
 import io.trijet.world.SimulatedNode;
 import io.trijet.world.World;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -340,6 +342,35 @@ final class TimerIndexTest {
         assertThat(again.position()).isZero();
         feed(again, log, log.size());
         assertHolds(again, log, log.size());
+    }
+
+    @Test
+    void a_running_index_drops_a_damaged_run_and_is_rebuilt_without_a_restart() throws IOException {
+        var log = log(9, 300).stream().filter(step -> !step.isDone).toList();
+        var index = open();
+        feed(index, log, log.size());
+        index.flush();
+        index.close();
+        var directory = node.disk().directory("group-0").directory("timers");
+        directory.rot(directory.names().getFirst(), RunFile.HEADER_BYTES + TimerRun.TABLE_BYTES + 3, 1);
+        var damaged = open();
+        var drops = new ArrayList<CachedReads.Step<IOException>>();
+        damaged.repairWith(drops::add);
+
+        node.lane("a").run(() -> {
+            try {
+                assertThat(CachedReads.ifCached(() -> takeAll(damaged))).isEmpty();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+        world.runFor(1_000_000_000);
+        assertThat(drops).hasSize(1);
+        drops.getFirst().run();
+
+        assertThat(damaged.position()).isZero();
+        feed(damaged, log, log.size());
+        assertHolds(damaged, log, log.size());
     }
 
     @Test
