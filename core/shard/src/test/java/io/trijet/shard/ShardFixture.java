@@ -105,6 +105,7 @@ public final class ShardFixture {
     public final MessageWriter writer;
     public final StateMachine machine;
     public final ClusterRetention cluster;
+    public final Housekeeping.Sources maintained;
     public final Housekeeping housekeeping;
     public final TopicRetention topics;
     public final Checkpointer checkpointer;
@@ -240,12 +241,9 @@ public final class ShardFixture {
         var tally = new TimerTally(context.memory().open(MemoryHolder.METRIC_SAMPLES), () -> 0);
         tally.complete();
         var delayed = new DelayedSpace(context, cluster, log, indexes, tally);
-        housekeeping = new Housekeeping(
-                context,
-                detector,
-                cluster,
-                new Housekeeping.Sources(
-                        log, indexes.all(), keeper, archive, checkpoints, replication, appender, delayed));
+        maintained = new Housekeeping.Sources(
+                log, indexes.all(), keeper, archive, checkpoints, replication, appender, delayed);
+        housekeeping = new Housekeeping(context, detector, cluster, maintained);
         indexer = new Indexer(
                 context,
                 log,

@@ -3,15 +3,20 @@ package io.trijet.shard.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.cluster.retention.ClusterRetention;
 import io.trijet.cluster.retention.TestReports;
 import io.trijet.shard.ShardFixture;
 import io.trijet.shard.append.AppendListener;
+import io.trijet.shard.state.SharedCatalog;
 import io.trijet.storage.Retention;
 import io.trijet.storage.record.RecordKind;
 import io.trijet.world.SimulatedPageCache;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -99,6 +104,33 @@ final class HousekeepingTest {
         assertThat(shard.indexes.all().position()).isEqualTo(shard.log.end());
     }
 
+    @Test
+    void a_preview_of_a_shorter_retention_gives_no_count_if_the_queues_cannot_be_read() {
+        shard.putTopic("logs", Map.of());
+        shard.age(Duration.ofMinutes(90));
+        coolIndexedLog();
+        var faults = shard.node.disk().faults();
+        faults.failReads(path -> path.contains("queues/"), Integer.MAX_VALUE);
+        assertThat(previewRetention(Duration.ofHours(1))).isEmpty();
+
+        faults.clear();
+        assertThat(previewRetention(Duration.ofHours(1))).containsExactly(6L);
+    }
+
+    /// Returns the answers to the question of how many messages this retention would delete.
+    private List<Long> previewRetention(Duration keep) {
+        var now = shard.context.config();
+        var settings = now.settings().with(new Retention.Limits(keep, Long.MAX_VALUE, 85, 95));
+        var shards = List.of(shard.context.name());
+        var config = new NodeConfig("trijet", now.clusterId(), now.self(), now.members(), shards, now.mode(), settings);
+        var after = new ClusterRetention(config, shard.node.clock(), new SharedCatalog()).agreement();
+        var counts = new ArrayList<Long>();
+        new DeletionCount(shard.context, shard.cluster, shard.log, shard.maintained.delayed(), shard.topics)
+                .count(after, counts::add);
+        shard.runSeconds(1);
+        return counts;
+    }
+
     /// Writes the index files, and empties the page cache.
     private SimulatedPageCache coolIndexedLog() {
         shard.on(shard.indexes.queues()::flush);
@@ -143,6 +175,21 @@ final class HousekeepingTest {
 
         shard.isCatalogKnown = true;
         assertThat(startAfter(Duration.ZERO)).isEqualTo(2 * SEGMENT);
+    }
+
+    @Test
+    void a_start_is_logged_at_once_if_no_listener_can_postpone_it() {
+        shard.isCatalogKnown = false;
+        shard.startHousekeeping();
+        assertThat(startAfter(BEYOND_RETENTION)).isZero();
+        var deleter = shard.housekeeping.deleter();
+        var retention = new LogRetention(
+                shard.context, shard.cluster, shard.maintained, shard.housekeeping.disk(), deleter, () -> {});
+
+        shard.on(retention::check);
+        shard.runSeconds(1);
+
+        assertThat(deleter.wantedStart()).isEqualTo(2 * SEGMENT);
     }
 
     @Test
@@ -213,6 +260,17 @@ final class HousekeepingTest {
 
         shard.on(shard.housekeeping.deleter()::forgetCopies);
         assertThat(startAfter(Duration.ZERO)).isEqualTo(2 * SEGMENT);
+    }
+
+    @Test
+    void a_tight_disk_costs_no_segment_until_deleting_is_known_to_free_space() {
+        var disk = shard.node.disk();
+        disk.limitFreeSpace(disk.totalBytes() / 10);
+        shard.startHousekeeping();
+        assertThat(startAfter(Duration.ZERO)).isZero();
+
+        shard.housekeeping.disk().estimateReclaimable(_ -> disk.totalBytes() / 2);
+        assertThat(startAfter(Duration.ZERO)).isPositive();
     }
 
     @Test
