@@ -73,4 +73,14 @@ final class AcknowledgedBatchTest {
 
         assertThat(ConsumerWorld.text(reset.body())).contains(":" + MESSAGE_COUNT);
     }
+
+    @Test
+    void a_query_is_answered_from_what_is_indexed_if_there_is_no_room_for_it_to_wait() {
+        var parked = leader.broker().parts().requests().parkingRoom().limit();
+        assertThat(parked.tryAcquire(Long.MAX_VALUE / 2)).isTrue();
+
+        var statistics = ask(RequestCode.GET_TOPIC_STATS_INFO, "topic", "T");
+
+        assertThat(maxOffset(statistics)).isLessThan(MESSAGE_COUNT);
+    }
 }

@@ -43,6 +43,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -172,7 +173,7 @@ public final class ConsumerWorld {
     }
 
     private ConsumerWorld(
-            ReplicationMode mode, int nodeCount, UnaryOperator<NodeConfig.Settings> change, boolean isOld) {
+            ReplicationMode mode, int nodeCount, UnaryOperator<NodeConfig.Settings> change, Consumer<Node> prepare) {
         var members = new ArrayList<NodeConfig.Member>();
         for (int i = 0; i < nodeCount; i++) {
             members.add(new NodeConfig.Member(
@@ -188,7 +189,7 @@ public final class ConsumerWorld {
             nodes.add(new Node(new SimulatedNode(world, network, member.node()), config));
         }
         format();
-        if (isOld) nodes.forEach(ConsumerWorld::makeOld);
+        nodes.forEach(prepare);
         nodes.forEach(Node::start);
         settle();
     }
@@ -202,18 +203,27 @@ public final class ConsumerWorld {
     }
 
     public static ConsumerWorld of(ReplicationMode mode, int nodes) {
-        return new ConsumerWorld(mode, nodes, settings -> settings, false);
+        return new ConsumerWorld(mode, nodes, settings -> settings, _ -> {});
     }
 
     /// A cluster that version 0.1.0 formed and runs.
     public static ConsumerWorld ofOldVersion(ReplicationMode mode, int nodes) {
-        return new ConsumerWorld(mode, nodes, settings -> settings, true);
+        return new ConsumerWorld(mode, nodes, settings -> settings, ConsumerWorld::makeOld);
+    }
+
+    /// A cluster that runs this version, and has not been upgraded beyond the feature level.
+    public static ConsumerWorld atLevel(ReplicationMode mode, int nodes, int level) {
+        return new ConsumerWorld(mode, nodes, settings -> settings, node -> beginAt(node, level));
     }
 
     private static void makeOld(Node node) {
         node.isOld = true;
+        beginAt(node, FeatureLevel.FIRST);
+    }
+
+    private static void beginAt(Node node, int level) {
         try {
-            FeatureLevel.begin(node.machine.disk(), FeatureLevel.FIRST);
+            FeatureLevel.begin(node.machine.disk(), level);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -224,7 +234,7 @@ public final class ConsumerWorld {
     }
 
     public static ConsumerWorld configured(ReplicationMode mode, int nodes, UnaryOperator<NodeConfig.Settings> change) {
-        return new ConsumerWorld(mode, nodes, change, false);
+        return new ConsumerWorld(mode, nodes, change, _ -> {});
     }
 
     private void format() {

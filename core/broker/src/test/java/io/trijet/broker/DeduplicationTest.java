@@ -512,6 +512,53 @@ final class DeduplicationTest {
     }
 
     @Test
+    void a_send_is_stored_and_counted_if_its_first_attempt_cannot_be_read() {
+        var message = message("order 1");
+        send(message, 1);
+        // These displace it from the log's buffer.
+        for (int i = 0; i < 3; i++) send(message("x".repeat(600_000)), 1);
+        cluster.node(leader(1)).rot("order 1");
+
+        send(message, 2);
+
+        assertThat(stored(TOPIC)).isEqualTo(3 + 2);
+        assertThat(count(DEDUPLICATION_UNKNOWN)).isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"63, 0", "64, 1"})
+    void a_retry_is_stored_and_counted_only_if_too_many_later_messages_have_its_id_as_a_key(
+            int laterCount, int unknownCount) {
+        var message = message("order 1");
+        var id = message.properties.get(UNIQUE_KEY).orElseThrow();
+        send(message, 1);
+        for (int i = 0; i < laterCount; i++) send(message("later").with("KEYS", id), 1);
+
+        send(message, 2);
+
+        assertThat(stored(TOPIC)).isEqualTo(1 + laterCount + unknownCount);
+        assertThat(count(DEDUPLICATION_UNKNOWN)).isEqualTo(unknownCount);
+    }
+
+    @Test
+    void a_send_is_stored_and_counted_if_the_answer_of_a_broker_name_is_malformed() {
+        for (var node : cluster.nodes) {
+            node.kill();
+            node.surroundings = LosingNetwork.rewritingBodies(
+                    NodeConfig.FORWARD_CHANNEL, body -> body.replace("digest", "absent"));
+        }
+        cluster.start();
+        cluster.until(() -> IntStream.range(0, 3).map(this::leader).filter(node -> node >= 0).distinct().count() == 3);
+        var message = message("order 1");
+        send(message, 1);
+
+        send(message, 2);
+
+        assertThat(stored(TOPIC)).isEqualTo(2);
+        assertThat(count(DEDUPLICATION_UNKNOWN)).isOne();
+    }
+
+    @Test
     void a_question_that_is_lost_is_asked_again() {
         var message = message("order 1");
         send(message, 2);

@@ -8,6 +8,7 @@ import io.trijet.cluster.BrokerMetric;
 import io.trijet.cluster.config.BrokerLimits;
 import io.trijet.cluster.config.Limit;
 import io.trijet.cluster.config.NodeConfig;
+import io.trijet.environment.Address;
 import io.trijet.environment.MemoryHolder;
 import io.trijet.environment.MemoryShare;
 import io.trijet.environment.NodeId;
@@ -16,9 +17,11 @@ import io.trijet.protocol.Frame;
 import io.trijet.protocol.FrameCodec;
 import io.trijet.protocol.HeaderEncoding;
 import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.Response;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.protocol.name.Language;
 import io.trijet.replication.ReplicationMode;
+import io.trijet.shard.request.WaitingRoom;
 import io.trijet.shard.view.NodeView;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.world.LinkQuality;
@@ -214,6 +217,63 @@ class ForwardingTest {
         assertThat(client.isClosed).isTrue();
         assertThat(cluster.node(1).count(BrokerMetric.FORWARDED_BACK)).isEqualTo(1);
         assertThat(stored(2)).isEqualTo(1);
+    }
+
+    /// Returns the connection of a transaction's decision, which may be repeated, once n1 has forwarded it.
+    private ClientLine forwardDecision() {
+        var node = cluster.node(1);
+        var line = new ClientLine(cluster.world, new Address("10.0.1.1", 1));
+        var fields = Fields.builder()
+                .add("producerGroup", "pg")
+                .add("tranStateTableOffset", 0)
+                .add("commitLogOffset", 0)
+                .add("commitOrRollback", 8)
+                .add("msgId", "id")
+                .build();
+        var decision = new Frame(
+                HeaderEncoding.JSON,
+                RequestCode.END_TRANSACTION,
+                Language.JAVA,
+                FrameCodec.VERSION,
+                line.nextOpaque(),
+                0,
+                null,
+                fields,
+                Response.NO_BODY);
+        node.machine.lane(TestCluster.SHARD).post(() -> node.broker().handle(decision, line, 0));
+        cluster.until(() -> node.count(BrokerMetric.REQUESTS_FORWARDED) == 1);
+        return line;
+    }
+
+    @Test
+    void the_connection_is_closed_if_a_former_leader_returns_a_request_to_a_node_that_has_closed() {
+        cluster.network.preventRelaying();
+        cluster.network.cutOneWay(new NodeId("n2"), N1);
+        cluster.node(2).broker().promote(TestCluster.SHARD, false, _ -> {});
+        cluster.until(() -> cluster.node(0).shard().replication().leader().equals(Optional.of(new NodeId("n2"))));
+
+        var line = forwardDecision();
+        cluster.node(1).broker().close();
+        cluster.pass(Duration.ofMillis(50));
+
+        assertThat(line.closedBecause()).contains(WaitingRoom.CLOSED);
+        assertThat(cluster.node(1).count(BrokerMetric.FORWARDED_BACK)).isEqualTo(1);
+    }
+
+    @Test
+    void the_connection_is_closed_if_a_node_that_has_closed_would_have_to_repeat_a_forwarded_request() {
+        cluster = new TestCluster(ReplicationMode.RAFT, 3);
+        cluster.start();
+        cluster.network.cutOneWay(N0, N1);
+        var line = forwardDecision();
+        cluster.node(2).broker().promote(TestCluster.SHARD, true, _ -> {});
+        cluster.until(() -> cluster.node(1).shard().replication().leader().equals(Optional.of(new NodeId("n2"))));
+
+        cluster.node(1).broker().close();
+        cluster.pass(Duration.ofSeconds(3));
+
+        assertThat(line.closedBecause()).contains(WaitingRoom.CLOSED);
+        assertThat(cluster.node(1).count(BrokerMetric.FORWARDED_UNKNOWN)).isEqualTo(1);
     }
 
     @Test

@@ -7,12 +7,16 @@ import io.trijet.environment.Lane;
 import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
 import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 
 /// Loses messages that a node sends, or parts of their text. For `TestCluster.Node.surroundings`.
-record LosingNetwork(Network network, Loss loss) implements Network {
+record LosingNetwork(Network network, Loss loss, BiFunction<String, MemorySegment, MemorySegment> bodies)
+        implements Network {
     /// What is left of a message's head; empty if the message is lost.
     interface Loss {
         Optional<MemorySegment> apply(NodeId to, String channel, MemorySegment head);
@@ -27,12 +31,25 @@ record LosingNetwork(Network network, Loss loss) implements Network {
                 Optional.of(channel.equals(rewritten) ? TestClient.bytes(change.apply(TestClient.text(head))) : head));
     }
 
+    /// Changes the bodies on one channel, as text with one character for each byte.
+    static UnaryOperator<Environment> rewritingBodies(String rewritten, UnaryOperator<String> change) {
+        return with((_, _, head) -> Optional.of(head), (channel, body) -> {
+            if (!channel.equals(rewritten)) return body;
+            var text = new String(body.toArray(ValueLayout.JAVA_BYTE), StandardCharsets.ISO_8859_1);
+            return MemorySegment.ofArray(change.apply(text).getBytes(StandardCharsets.ISO_8859_1));
+        });
+    }
+
     private static UnaryOperator<Environment> with(Loss loss) {
+        return with(loss, (_, body) -> body);
+    }
+
+    private static UnaryOperator<Environment> with(Loss loss, BiFunction<String, MemorySegment, MemorySegment> bodies) {
         return usual -> new Environment(
                 usual.clock(),
                 usual.lanes(),
                 usual.disk(),
-                new LosingNetwork(usual.network(), loss),
+                new LosingNetwork(usual.network(), loss, bodies),
                 usual.randomness(),
                 usual.meter(),
                 usual.objects(),
@@ -42,7 +59,7 @@ record LosingNetwork(Network network, Loss loss) implements Network {
 
     @Override
     public void send(NodeId to, String channel, MemorySegment head, MemorySegment body) {
-        loss.apply(to, channel, head).ifPresent(left -> network.send(to, channel, left, body));
+        loss.apply(to, channel, head).ifPresent(left -> network.send(to, channel, left, bodies.apply(channel, body)));
     }
 
     @Override

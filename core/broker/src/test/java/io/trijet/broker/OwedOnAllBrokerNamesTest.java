@@ -93,4 +93,17 @@ final class OwedOnAllBrokerNamesTest {
         assertThat(remove(B, false).code()).isEqualTo(ResponseCode.SERVICE_NOT_AVAILABLE);
         assertThat(TestClient.field(remove(B, true), RemovalRequest.FOUND)).isEqualTo("true");
     }
+
+    @Test
+    void removing_a_topic_from_a_group_is_rejected_below_its_feature_level() {
+        var older = new AgingCluster(FeatureLevel.OWED_TOPICS - 1, settings -> settings);
+        older.commit(A, 0, 7);
+        var request = new RemovalRequest("pulls", "T", false);
+
+        var response = older.ask(A, request.code(), Fields.builder().addAll(request.fields()));
+
+        assertThat(response.code()).isEqualTo(ResponseCode.INVALID_PARAMETER);
+        assertThat(response.remark()).contains("removals of a topic from a group");
+        assertThat(AgingCluster.offset(older.query(A, 0))).isEqualTo(7);
+    }
 }

@@ -262,6 +262,55 @@ final class StoredStartsTest {
         assertThat(offset(aging.query(B, 0))).isEqualTo(1);
     }
 
+    /// Sends an old and a new message to each broker name, and returns a search for a time between them.
+    private Fields searchBetweenTwoMessages() {
+        for (var broker : List.of(A, B)) send(broker, 0);
+        pass(2);
+        long millis = aging.cluster.node(0).machine.environment().clock().wallMillis();
+        pass(2);
+        for (var broker : List.of(A, B)) send(broker, 0);
+        pass(1);
+        return queue("", 0).add("timestamp", millis).add("bname", A).build();
+    }
+
+    /// Asks the first broker name like a client that starts at a time.
+    private void lookUpStart(TestClient client, Fields search) {
+        assertThat(query(client, A, 0).code()).isEqualTo(ResponseCode.QUERY_NOT_FOUND);
+        assertThat(offset(client.ask(RequestCode.SEARCH_OFFSET_BY_TIMESTAMP, search)))
+                .isEqualTo(1);
+        pass(1);
+    }
+
+    @Test
+    void a_time_is_honoured_in_a_queue_that_is_not_in_the_page_cache() {
+        var search = searchBetweenTwoMessages();
+        var client = subscribe(ConsumeType.CONSUME_PASSIVELY, ConsumeFrom.CONSUME_FROM_TIMESTAMP);
+        assertThat(aging.cluster.node(1).leads(1)).isTrue();
+        var cache = aging.cluster.node(1).machine.disk().pageCache();
+        cache.coldReadTakes(Duration.ofMillis(1).toNanos());
+        cache.evictAll();
+
+        lookUpStart(client, search);
+
+        assertThat(cache.loadCount()).isPositive();
+        assertThat(offset(stored(B, 0))).isEqualTo(1);
+    }
+
+    @Test
+    void a_start_by_time_is_stored_only_once_every_broker_name_can_read_its_queues() {
+        var search = searchBetweenTwoMessages();
+        var client = subscribe(ConsumeType.CONSUME_PASSIVELY, ConsumeFrom.CONSUME_FROM_TIMESTAMP);
+        assertThat(aging.cluster.node(1).leads(1)).isTrue();
+        aging.cluster.node(1).machine.disk().faults().failReads(file -> file.contains("group-1/"), 1);
+
+        lookUpStart(client, search);
+        for (var broker : List.of(A, B))
+            assertThat(stored(broker, 0).code()).isEqualTo(ResponseCode.QUERY_NOT_FOUND);
+
+        lookUpStart(client, search);
+        assertThat(offset(stored(B, 0))).isEqualTo(1);
+    }
+
     @Test
     void the_default_policy_reads_a_queue_that_was_whole_when_the_group_started() {
         aging.overflow(A, 0, 1);

@@ -80,6 +80,23 @@ final class FilteredLagTest {
     }
 
     @Test
+    void a_new_leader_loads_the_passed_messages_that_are_not_in_the_page_cache() {
+        pull(1, "SQL92", "TAGS = 'A'");
+        owed.send("B", 70);
+        owed.restartLeader();
+        owed.assertLag(70);
+        var cache = owed.world.leader().machine.disk().pageCache();
+        cache.coldReadTakes(ConsumerWorld.MILLI);
+        cache.evictAll();
+
+        pull(81, "SQL92", "TAGS = 'A'");
+        owed.pass(30);
+
+        assertThat(cache.loadCount()).isPositive();
+        owed.assertLag(0);
+    }
+
+    @Test
     void a_matching_message_that_is_not_committed_stays_owed() {
         owed.send("A", 1);
         owed.send("B", 5);

@@ -10,6 +10,7 @@ import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.BatchAck;
+import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.ReplicationMode;
 import java.util.BitSet;
 import java.util.List;
@@ -69,6 +70,19 @@ final class OffersTest {
 
         assertThat(bodies(first)).isEmpty();
         assertThat(bodies(second)).containsExactly("m");
+    }
+
+    @Test
+    void an_offer_is_rejected_without_taking_a_message_below_its_feature_level() {
+        var older = ConsumerWorld.atLevel(ReplicationMode.RAFT, 3, FeatureLevel.OFFERS - 1);
+        older.send("T", 0, "m");
+        var consumer = new PoppingClient(older, "g");
+
+        var response = consumer.pop(consumer.request("T").add("trijetOffer", true));
+
+        assertThat(response.code()).isEqualTo(ResponseCode.SERVICE_NOT_AVAILABLE);
+        assertThat(response.remark()).contains("offers");
+        assertThat(consumer.popBodies("T")).containsExactly("m");
     }
 
     @ParameterizedTest

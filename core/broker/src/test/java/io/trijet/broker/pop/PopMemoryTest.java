@@ -84,6 +84,29 @@ final class PopMemoryTest {
     }
 
     @Test
+    void a_pop_that_waits_too_long_for_memory_is_rejected_without_taking_a_message() {
+        world.createTopic("T", 1);
+        for (int i = 0; i < AT_ONCE + 2; i++) world.send("T", 0, "x".repeat(BODY_BYTES));
+        var consumer = new PoppingClient(world, "g");
+        var request = consumer.request("T").add("invisibleTime", 600_000);
+        assertThat(ConsumerWorld.messages(consumer.pop(request))).hasSize(1);
+        long committedNanos = world.world.nanos() + 11 * ConsumerWorld.SECOND;
+        for (int i = 0; i < 3; i++)
+            if (!world.node(i).leads()) world.node(i).machine.disk().faults().stallUntil(committedNanos);
+        for (int i = 0; i < AT_ONCE; i++) consumer.post(request);
+
+        var late = consumer.pop(request);
+
+        assertThat(late.code()).isEqualTo(ResponseCode.POLLING_FULL);
+        assertThat(late.remark()).contains("for too long");
+        assertThat(world.leader().count(BrokerMetric.PULLS_TOO_MANY)).isOne();
+        world.world.runFor(4 * ConsumerWorld.SECOND);
+        assertThat(ConsumerWorld.messages(consumer.pop(request)))
+                .map(message -> message.queueOffset() + "/" + message.reconsumeTimes())
+                .containsExactly(AT_ONCE + 1 + "/0");
+    }
+
+    @Test
     void a_forwarded_pop_counts_with_its_decoded_tags() {
         world.createTopic("T", 1);
         var consumer = new PoppingClient(world, "g");
