@@ -544,11 +544,16 @@ final class DeduplicationTest {
     void a_send_is_stored_and_counted_if_the_answer_of_a_broker_name_is_malformed() {
         for (var node : cluster.nodes) {
             node.kill();
-            node.surroundings = LosingNetwork.rewritingBodies(
-                    NodeConfig.FORWARD_CHANNEL, body -> body.replace("digest", "absent"));
+            node.surroundings =
+                    LosingNetwork.rewritingBodies(NodeConfig.FORWARD_CHANNEL, body -> body.replace("digest", "absent"));
         }
         cluster.start();
-        cluster.until(() -> IntStream.range(0, 3).map(this::leader).filter(node -> node >= 0).distinct().count() == 3);
+        cluster.until(() -> IntStream.range(0, 3)
+                        .map(this::leader)
+                        .filter(node -> node >= 0)
+                        .distinct()
+                        .count()
+                == 3);
         var message = message("order 1");
         send(message, 1);
 

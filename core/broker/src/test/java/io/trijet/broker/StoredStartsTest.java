@@ -304,8 +304,7 @@ final class StoredStartsTest {
         aging.cluster.node(1).machine.disk().faults().failReads(file -> file.contains("group-1/"), 1);
 
         lookUpStart(client, search);
-        for (var broker : List.of(A, B))
-            assertThat(stored(broker, 0).code()).isEqualTo(ResponseCode.QUERY_NOT_FOUND);
+        for (var broker : List.of(A, B)) assertThat(stored(broker, 0).code()).isEqualTo(ResponseCode.QUERY_NOT_FOUND);
 
         lookUpStart(client, search);
         assertThat(offset(stored(B, 0))).isEqualTo(1);
