@@ -100,7 +100,7 @@ final class SteadyState {
                         .mapToLong(directory -> directory.names().size())
                         .sum(),
                 disk.openPaths().size(),
-                disk.totalBytes() - disk.usableBytes(),
+                disk.capacity() - disk.usableBytes(),
                 Stream.of(MemoryShare.values()).mapToLong(memory::usedBytes).sum());
     }
 }

@@ -25,6 +25,7 @@ public final class DiskFaults {
     private long slowUntilNanos;
     private long slowerNanos;
     private boolean keepsOnlyDeletions;
+    private boolean failsMeasurement;
     private long crashAtCall = Long.MAX_VALUE;
     private Runnable howToCrash = () -> {};
     private final Runnable whenStallMoved;
@@ -49,6 +50,15 @@ public final class DiskFaults {
     /// Makes the next `count` renames fail, as if the disk had no room for a new name.
     public void failRenames(int count) {
         renamesToFail = count;
+    }
+
+    /// Makes every query for the size of the disk fail.
+    public void failMeasurements() {
+        failsMeasurement = true;
+    }
+
+    boolean failsMeasurement() {
+        return failsMeasurement;
     }
 
     /// Makes the next power cut keep every deletion that was not fsynced, and lose every other such name change.
@@ -117,7 +127,7 @@ public final class DiskFaults {
     public void clear() {
         fsyncsToFail = writesToFail = readsToFail = renamesToFail = writesToLose = writesToMisdirect = 0;
         crashAtCall = Long.MAX_VALUE;
-        keepsOnlyDeletions = false;
+        keepsOnlyDeletions = failsMeasurement = false;
         slowUntilNanos = 0;
         hangUntil(0);
     }

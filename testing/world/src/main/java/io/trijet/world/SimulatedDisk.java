@@ -196,7 +196,13 @@ public final class SimulatedDisk implements Disk {
     }
 
     @Override
-    public long totalBytes() {
+    public long totalBytes() throws IOException {
+        if (medium.faults().failsMeasurement()) throw new IOException(path + ": Input/output error");
+        return capacity();
+    }
+
+    /// Returns the size of the disk, whatever its faults.
+    public long capacity() {
         return medium.capacity();
     }
 

@@ -25,7 +25,7 @@ final class EarlyDeletionTest {
     /// What the node stores is all that the disk has.
     private static void shrinkDisk(ConsumerWorld.Node node) {
         var disk = node.machine().disk();
-        disk.capacity((disk.totalBytes() - disk.usableBytes()) * 100 / 90);
+        disk.capacity((disk.capacity() - disk.usableBytes()) * 100 / 90);
     }
 
     private static long deletedLater(ConsumerWorld world) {
@@ -40,7 +40,7 @@ final class EarlyDeletionTest {
         shrinkDisk(world.leader());
 
         assertThat(deletedLater(world)).isBetween(MIB, 5 * MIB);
-        assertThat(disk.usableBytes()).isGreaterThan(disk.totalBytes() * 15 / 100);
+        assertThat(disk.usableBytes()).isGreaterThan(disk.capacity() * 15 / 100);
     }
 
     @Test

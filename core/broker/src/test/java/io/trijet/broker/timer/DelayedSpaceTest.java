@@ -231,7 +231,7 @@ final class DelayedSpaceTest {
 
     private static void shrinkDiskTo(ConsumerWorld world, int usedPercent) {
         var disk = world.leader().machine().disk();
-        disk.capacity((disk.totalBytes() - disk.usableBytes()) * 100 / usedPercent);
+        disk.capacity((disk.capacity() - disk.usableBytes()) * 100 / usedPercent);
         world.world.runFor(30 * SECOND);
     }
 }

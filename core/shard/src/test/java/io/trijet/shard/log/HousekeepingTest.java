@@ -2,6 +2,7 @@
 package io.trijet.shard.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.cluster.config.NodeConfig;
 import io.trijet.cluster.retention.ClusterRetention;
@@ -13,6 +14,7 @@ import io.trijet.storage.Retention;
 import io.trijet.storage.record.RecordKind;
 import io.trijet.world.SimulatedPageCache;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -265,20 +267,33 @@ final class HousekeepingTest {
     @Test
     void a_tight_disk_costs_no_segment_until_deleting_is_known_to_free_space() {
         var disk = shard.node.disk();
-        disk.limitFreeSpace(disk.totalBytes() / 10);
+        disk.limitFreeSpace(disk.capacity() / 10);
         shard.startHousekeeping();
         assertThat(startAfter(Duration.ZERO)).isZero();
 
-        shard.housekeeping.disk().estimateReclaimable(_ -> disk.totalBytes() / 2);
+        shard.housekeeping.disk().estimateReclaimable(_ -> disk.capacity() / 2);
         assertThat(startAfter(Duration.ZERO)).isPositive();
+    }
+
+    @Test
+    void a_failed_measurement_names_the_node_and_does_not_count_as_a_full_disk() {
+        var monitor = shard.housekeeping.disk();
+        shard.on(monitor::measure);
+        shard.node.disk().faults().failMeasurements();
+
+        assertThatThrownBy(monitor::measure)
+                .isInstanceOf(UncheckedIOException.class)
+                .hasMessage("disk space of " + shard.context.config().self());
+
+        assertThat(monitor.isFull()).isFalse();
     }
 
     @Test
     void a_tight_disk_costs_no_second_segment_while_the_first_is_being_unlinked() {
         var disk = shard.node.disk();
         disk.pageCache().coldReadTakes(Duration.ofMinutes(1).toNanos());
-        shard.housekeeping.disk().estimateReclaimable(_ -> disk.totalBytes() / 2);
-        disk.limitFreeSpace(disk.totalBytes() / 10);
+        shard.housekeeping.disk().estimateReclaimable(_ -> disk.capacity() / 2);
+        disk.limitFreeSpace(disk.capacity() / 10);
         shard.startHousekeeping();
 
         shard.runSeconds(20);
@@ -290,9 +305,9 @@ final class HousekeepingTest {
     @Test
     void a_tight_disk_costs_one_segment_until_that_one_is_gone() {
         var disk = shard.node.disk();
-        shard.housekeeping.disk().estimateReclaimable(_ -> disk.totalBytes() / 2);
+        shard.housekeeping.disk().estimateReclaimable(_ -> disk.capacity() / 2);
         shard.on(shard.housekeeping.deleter()::awaitState);
-        disk.limitFreeSpace(disk.totalBytes() / 10);
+        disk.limitFreeSpace(disk.capacity() / 10);
         shard.startHousekeeping();
         assertThat(startAfter(Duration.ZERO)).isZero();
 
