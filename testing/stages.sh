@@ -98,6 +98,8 @@ stage_long-packages() {
 stage_long-browser() {
   in_part long-browser 20 || return 0
   patient_classes
+  # On a slow machine the soak test's browser takes both processors, and nodes beside it stall for seconds.
+  await_shared
   patiently aging junit server --select-class "$aging_soak"
   job soak briefly env MINUTES=14 lab/web/test/soak/run
   await_shared
