@@ -24,8 +24,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("patient")
 @Tag("needs:ps")
 final class ConcurrentLaunchesTest {
-    /// Shell commands that record their process id, and wait until the test opens the gate.
-    private static final String GATE = "echo $$ >\"$GATE.pid\"; until [ -e \"$GATE\" ]; do sleep 0.1; done\n";
+    /// Shell commands that record their process id, and wait until the test opens the gate or its files are deleted.
+    private static final String GATE =
+            "echo $$ >\"$GATE.pid\"; until [ -e \"$GATE\" ] || [ ! -e \"$GATE.pid\" ]; do sleep 0.1; done\n";
 
     @TempDir
     private Path temporary;
