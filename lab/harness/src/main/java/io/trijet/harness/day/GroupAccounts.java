@@ -23,8 +23,9 @@ import tools.jackson.databind.json.JsonMapper;
 /// Runs `group describe` for the groups of a day, and compares it with the ledger. Single-threaded.
 record GroupAccounts(OperatorCommands operator, ApplicationFleet fleet) {
     /// A filtered consumer passes unwanted messages when its long poll ends, and commits every 5 s. A half message
-    /// whose send was repeated is checked within 36 s.
-    private static final Duration AGREES_WITHIN = Duration.ofSeconds(45);
+    /// whose send was repeated is checked within 36 s. If a remoting POP consumer stops before it has acknowledged a
+    /// consumed message, that message is owed until its invisible time of 60 s ends.
+    private static final Duration AGREES_WITHIN = Duration.ofSeconds(70);
 
     private static final Duration POLL = Duration.ofSeconds(2);
 
