@@ -15,17 +15,23 @@ import io.trijet.harness.promise.PromiseBreach;
 import io.trijet.harness.rounds.Polling;
 import io.trijet.protocol.body.DropReason;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Runs `group describe` for the groups of a day, and compares it with the ledger. Single-threaded.
 record GroupAccounts(OperatorCommands operator, ApplicationFleet fleet) {
     /// A filtered consumer passes unwanted messages when its long poll ends, and commits every 5 s. A half message
-    /// whose send was repeated is checked within 36 s. If a remoting POP consumer stops before it has acknowledged a
-    /// consumed message, that message is owed until its invisible time of 60 s ends.
-    private static final Duration AGREES_WITHIN = Duration.ofSeconds(70);
+    /// whose send was repeated is checked within 36 s.
+    private static final Duration AGREES_WITHIN = Duration.ofSeconds(45);
+
+    /// A message that a stopped remoting POP consumer did not acknowledge is owed for its invisible time of 60 s.
+    private static final Duration POP_AGREES_WITHIN = Duration.ofSeconds(70);
 
     private static final Duration POLL = Duration.ofSeconds(2);
 
@@ -36,15 +42,26 @@ record GroupAccounts(OperatorCommands operator, ApplicationFleet fleet) {
         for (var reader : fleet.read().readers())
             if (running.contains(reader.role()) && reader.role().kind() != ClientKind.BROADCASTING)
                 differing.put(reader, "");
-        Polling.until(AGREES_WITHIN, POLL, () -> {
-            for (var group : List.copyOf(differing.keySet()))
-                compare(group).ifPresentOrElse(text -> differing.put(group, text), () -> differing.remove(group));
-            return differing.isEmpty();
-        });
+        awaitAgreement(differing, _ -> true, AGREES_WITHIN);
+        awaitAgreement(differing, kind -> kind == ClientKind.POP, POP_AGREES_WITHIN.minus(AGREES_WITHIN));
         return differing.entrySet().stream()
                 .map(one -> new PromiseBreach(
                         PromiseBreach.Kind.WRONG_ACCOUNT, one.getKey().name(), LedgerEntry.nowMicros(), one.getValue()))
                 .toList();
+    }
+
+    /// Removes each group of the awaited kinds from `differing` once its description agrees.
+    private void awaitAgreement(Map<LedgerReader, String> differing, Predicate<ClientKind> isAwaited, Duration within)
+            throws ClusterException, InterruptedException {
+        var awaited = differing.keySet().stream()
+                .filter(group -> isAwaited.test(group.role().kind()))
+                .collect(Collectors.toCollection(ArrayList::new));
+        Polling.until(within, POLL, () -> {
+            for (var group : awaited)
+                compare(group).ifPresentOrElse(text -> differing.put(group, text), () -> differing.remove(group));
+            awaited.retainAll(differing.keySet());
+            return awaited.isEmpty();
+        });
     }
 
     private Optional<String> compare(LedgerReader group) throws ClusterException, InterruptedException {
