@@ -15,7 +15,12 @@ public final class SharedCluster {
 
     private static TestCluster start() {
         try {
-            return TestCluster.raft().patient().with("loops", "4").start();
+            // The tests' producers wait for 10 s, and a starved machine would shed their bursts after 4 s.
+            return TestCluster.raft()
+                    .patient()
+                    .with("loops", "4")
+                    .with("max-send-wait", "0s")
+                    .start();
         } catch (Exception e) {
             throw new IllegalStateException("the shared cluster did not start", e);
         }
