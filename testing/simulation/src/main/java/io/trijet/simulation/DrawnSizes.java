@@ -51,6 +51,8 @@ final class DrawnSizes {
         if (faults.contains(Fault.SMALL_HEAPS) && NEED_LARGE_HEAP.contains(name)) return usual;
         // A snapshot that is spooled to a file may not use a full disk's reserve, so an operator must free space.
         if (faults.contains(Fault.SMALL_DISKS) && name.equals("Spool.MAX_HEAP_BYTES")) return usual;
+        // A slow step takes the same time at any size, so tiny ones make the check of a large batch time out.
+        if (faults.contains(Fault.SLOW_WORK) && name.equals("ContentDigest.STEP_BYTES")) return usual;
         return faults.contains(Fault.SMALL_SIZES) ? draw(machine, name, min, usual) : usual;
     }
 

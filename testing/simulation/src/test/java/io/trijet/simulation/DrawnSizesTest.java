@@ -65,6 +65,20 @@ final class DrawnSizesTest {
     }
 
     @Test
+    void slow_work_keeps_the_step_of_a_digest_whole() {
+        var step = new Tunable("ContentDigest.STEP_BYTES", 1024, 1);
+        var slowSeeds = IntStream.range(0, 200)
+                .mapToObj(seed -> new DrawnSizes(new World(seed), Set.of(Fault.SMALL_SIZES, Fault.SLOW_WORK), Set.of()))
+                .toList();
+
+        assertThat(slowSeeds).map(sizes -> sizes.tuning(NODE).get(step)).containsOnly(1024);
+        assertThat(values(slowSeeds, NODE)).contains(2);
+        assertThat(seeds(Fault.SMALL_SIZES))
+                .map(sizes -> sizes.tuning(NODE).get(step))
+                .contains(1);
+    }
+
+    @Test
     void only_reduced_sizes_are_recorded() {
         for (var sizes : seeds(Fault.LOW_LIMITS)) {
             boolean isReduced = sizes.limit(NODE, "limit", 1, 100) < 100;
