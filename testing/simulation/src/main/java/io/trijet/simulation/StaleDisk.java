@@ -109,7 +109,19 @@ final class StaleDisk {
     private boolean isAnotherVoterInSnapshot() {
         return cluster.plan().mode() == ReplicationMode.RAFT
                 && IntStream.range(0, cluster.shards().size())
-                        .anyMatch(shard -> others().stream().anyMatch(other -> other.isInstallingSnapshot(shard)));
+                        .anyMatch(shard -> others().stream()
+                                .anyMatch(other -> other.isInstallingSnapshot(shard) || isPassed(other, shard)));
+    }
+
+    /// Returns true if the member's log ends before another one starts, so that a snapshot may be on its way to it.
+    private boolean isPassed(SimulatedMember other, int shard) {
+        var name = cluster.shards().get(shard);
+        long end = SimulatedCluster.shard(other, name)
+                .map(view -> view.replication().end())
+                .orElse(Long.MAX_VALUE);
+        return cluster.members().stream()
+                .flatMap(each -> SimulatedCluster.shard(each, name).stream())
+                .anyMatch(view -> view.replication().start() > end);
     }
 
     private void awaitCompleteLogs() {
