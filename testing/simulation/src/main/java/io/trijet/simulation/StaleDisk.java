@@ -104,8 +104,8 @@ final class StaleDisk {
         down.run();
     }
 
-    /// Returns true if, in `raft`, another member has not finished installing a snapshot, also if it is down. Neither
-    /// it nor a restored copy may vote, so the majority would be lost.
+    /// Returns true if, in `raft`, another member needs a snapshot, or has not finished installing one, even if it is
+    /// down. During the install, neither it nor a restored copy may vote, so the majority would be lost.
     private boolean isAnotherVoterInSnapshot() {
         return cluster.plan().mode() == ReplicationMode.RAFT
                 && IntStream.range(0, cluster.shards().size())
